@@ -225,7 +225,9 @@ let journalParts = journalModules.map { Target.Dependency(stringLiteral: $0.name
 let executables: [Target] = [
     .service(
         "Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto],
-        functions: ["Paperwork/AlphabeticalBook/enter_in_book", "Records/Audit/note_audit_people", "Restoring/record_protections"]),
+        functions: [
+            "Paperwork/AlphabeticalBook/enter_in_book", "Records/Audit/note_audit_people", "Commands/Restoring/record_protections",
+        ]),
     .service(
         "Ledger", ["Curl", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
         functions: [

@@ -82,7 +82,7 @@ struct LedgerRoutes {
         RecountRoutes(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         TownMonthRoutes(database: database).add(to: &book)
-        LostPaymentsPage.addRoutes(to: &book, database, outbox)
+        LostPaymentsForm.addRoutes(to: &book, database, outbox)
         FundingRoutes(database: database).add(to: &book)
         addDeskDays(to: &book)
         addReceipts(to: &book)

@@ -16,7 +16,7 @@ import Testing
         ],
         "Canteen": [
             "MealPlanning": ["Live", "Calendar", "Menu", "PageParts", "Rations", "Kiosk", "FederalFiles"],
-            "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Allergens", "Diets", "Bans", "OpeningBalances"],
+            "Diners": ["Cards", "Moves", "Absences", "Categories", "Orders", "YearChange", "Allergens", "Diets", "Bans", "OpeningBalances"],
             "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
             "Reporting": ["Comparison", "SchoolToday", "Portions", "Purchases", "Month", "HotMeals", "Export"],
@@ -37,7 +37,6 @@ import Testing
             "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport", "Search"],
             "YearChange": [],
             "Uploads": [],
-            "Restoring": [],
             "Commands": [],
         ],
         "Journal": [

@@ -202,7 +202,8 @@ import Testing
         try await database.transaction { tx in
             try tx.script(
                 """
-                drop function keep_stays, rebuild_stays cascade; drop table directory_stay, directory_begun_day cascade;
+                drop function keep_stays, rebuild_stays, record_copied_protection cascade;
+                drop table directory_stay, directory_begun_day cascade;
                 alter table directory_pupil drop column coming_moves; alter table directory_rights drop column former_children
                 """)
             try tx.script(text)

@@ -26,6 +26,7 @@ enum ListedRounds {
     static let unseeded: [String: [String]] = [
         "poisoned at their own servers, by OutsideRoundTests": ["BrokerUsers", "CollectReturned"],
         "goes over kinds of states, and is poisoned by UpgradingTests": ["CatchUpRound"],
+        "goes over acts, each of which fails by itself, as RestoredProtectionTests shows": ["RetryProtections"],
         "goes over devices, and is poisoned by LongBatchTests": ["RecordWaitingBatches"],
         "goes over shops, and is poisoned by CardComparisonTests": ["CompareWithAcquirer"],
         "only measure": [

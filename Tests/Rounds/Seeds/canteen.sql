@@ -36,3 +36,7 @@ select put('menu', 'day', '2026-11-26'), put('menu_due');
 -- round WarnOfEndingDocuments fails in meal_entitlement
 -- served: warned_of is not null from meal_entitlement where id = own()
 select put('meal_category', 'kind', 'document', 'budget', 'regional', 'grade_to', '11'), put('meal_entitlement', 'valid_until', '2026-12-01');
+
+-- round PublishComingMeals fails in stale_order
+-- served: count(*) = 0 from stale_order where person_id = own()
+select put('stale_order', 'person_id', own()::text);

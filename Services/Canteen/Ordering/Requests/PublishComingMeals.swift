@@ -6,6 +6,11 @@ import Messaging
 import Postgres
 import Service
 
+extension AdvisoryLock {
+    /// Replicas take turns at a school, so that an older count never gets the higher version.
+    fileprivate static let comingMeals: AdvisoryLock = AdvisoryLock("coming meals")
+}
+
 /// Publishes each pupil's coming ordered meals, from which Ledger and Notifier tell how long his money lasts.
 ///
 /// It works off the pupils and schools that `StaleOrders` has noted, and publishes only what differs from a pupil's last message.
@@ -44,8 +49,7 @@ struct PublishComingMeals: ScheduledJob {
 
     /// - Returns: how many events were published; nil if no pupil of the school is noted.
     private func publishBatch(of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> Int? {
-        // Replicas take turns, so that an older count never gets the higher version.
-        try tx.executeLater("select pg_advisory_xact_lock(hashtextextended(\("coming meals of \(school.text)"), 0))")
+        try tx.lock(.comingMeals, of: school)
         let noted: [UUID] = try tx.rows(
             """
             delete from stale_order where id = any(array(

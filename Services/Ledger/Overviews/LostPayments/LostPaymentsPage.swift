@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Messaging
 import Postgres
 import Web
 
@@ -73,17 +72,14 @@ struct LostPaymentsPage: Page {
     }
 
     static let template: String = "desk/lost-payments"
-    static let line: Input<UUID?> = Input.identifier("line").optional
-    private static let payout: Input<UUID?> = Input.identifier("payout").optional
-    private static let undo: Input<UUID?> = Input.identifier("undo").optional
-    private static let route: String = "/ledger/schools/{school}/lost-payments"
+    static let route: String = "/ledger/schools/{school}/lost-payments"
     /// Of the row `l`: whether its transfer is in the books again, as after a bank's file was loaded anew.
-    private static let isBack: SQL = "exists (select from transfer t where t.id = l.id)"
+    static let isBack: SQL = "exists (select from transfer t where t.id = l.id)"
     private static let waits: SQL = """
         exists (select from card_difference d
             where d.school_id = l.school_id and d.ended_at is null and d.kind = 'notCredited' and d.thing = l.acquirer_id)
         """
-    private static let needsNoEntry: SQL = "(\(isBack) or l.acquirer_id is not null and not \(waits))"
+    static let needsNoEntry: SQL = "(\(isBack) or l.acquirer_id is not null and not \(waits))"
 
     let title: String
     let section: String = "desk"
@@ -99,44 +95,6 @@ struct LostPaymentsPage: Page {
     let more: String?
 
     static func address(_ school: UUID) -> String { Routes.address("/ledger/schools/{school}/lost-payments", school) }
-
-    static func addRoutes(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        book.page(route, .topUpAtDesk, about: .school(parameter: "school")) { try await LostPaymentsPage(for: $0, database) }
-        book.form(
-            route, .topUpAtDesk, about: .school(parameter: "school"), inputs: line.and(payout).and(undo),
-            again: { try await LostPaymentsPage(for: $0, database, errors: $1) }
-        ) { try await answer($0, database, outbox) }
-    }
-
-    /// Books the payout, reopens the line or ticks off the line that the form names; otherwise ticks off all that need no entry.
-    private static func answer(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
-        let school: UUID = try visit.uuid("school")
-        let (ticked, booked, reopened): (UUID?, UUID?, UUID?) = try await visit.formReader().read(line, payout, undo)
-        if let booked {
-            let booking: BookLostPayout = BookLostPayout(line: booked, school: school, by: visit.viewer.personID)
-            do {
-                try await database.once { try booking.run(in: $0, outbox, at: visit.now) }
-            } catch CashOutRefused.dayClosed {
-                throw FieldErrors(["form": visit.tr("The day of this desk is closed already. Book the payout tomorrow.")])
-            } catch let refusal as CashOutRefused {
-                throw FieldErrors(["form": try CashOutForm.errors(refusal, visit).messages.values.joined(separator: " ")])
-            }
-        } else if let reopened {
-            try await database.execute(
-                """
-                update lost_payment l set checked_at = null, checked_by = null
-                where l.school_id = \(school) and l.id = \(reopened) and not (l.kind = 'payout' and \(isBack))
-                """)
-        } else {
-            let chosen: SQL = ticked.map { "l.id = \($0)" } ?? needsNoEntry
-            try await database.execute(
-                """
-                update lost_payment l set checked_at = \(visit.now), checked_by = \(visit.viewer.personID)
-                where l.school_id = \(school) and l.checked_at is null and \(chosen)
-                """)
-        }
-        return .seeOther(address(school))
-    }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let school: UUID = try visit.uuid("school")

@@ -63,7 +63,8 @@ extension SchoolOfTests {
         let bringer = RegisterBringer(school: other ?? school, desks: [other ?? school])
         try await database.transaction { tx in
             guard let bank = try partner ?? SchoolBank.open(other ?? school, in: tx, at: now) else { return }
-            try register.bring(of: bank, file: "kl_to_1c.txt", by: bringer, in: tx, at: now)
+            try (register as? BankStatement)?.bring(of: bank, file: "kl_to_1c.txt", by: bringer, in: tx, at: now)
+            try (register as? PartnerRegister)?.bring(of: bank, file: "kl_to_1c.txt", by: bringer, in: tx, at: now)
         }
     }
 

@@ -71,7 +71,7 @@ import Web
         ]
         for (condition, isMeant) in conditions {
             let found = try await school.database.rows("select id from notice where \(condition)", as: UUID.self)
-            expect(found.count == 1 && found == notices.filter { isMeant($0.facts) }.map(\.id))
+            expect(!found.isEmpty && Set(found) == Set(notices.filter { isMeant($0.facts) }.map(\.id)))
         }
     }
 

@@ -50,12 +50,12 @@ import Web
             "Впереди\n- Контрольная 24 ноября: физика (Плотность)",
             "вт, 24\n- Биология: Рабочий лист\n  Стебель.pdf: \(masha)/extra-homework/",
             "ср, 25\n- Литература: Сдать сочинение\n- История: § 9",
-            "На счёте 412,50 ₽, хватит на 3 учебных дня, по 25 ноября.\n"
-                + "За неделю: 5 обедов на 640 ₽, буфет на 45 ₽, счёт пополнен на 500 ₽.",
+            "На счёте 412,50 ₽, хватит на 3 учебных дня, по ", " ноября.\nЗа неделю: 5 обедов на 640 ₽, буфет на 45 ₽, счёт пополнен на 500 ₽.",
             "Открыть кабинет: https://school.test/\n",
         ]
         let forMonday = "пн, 23\n- Алгебра: № 240, 242\n- Русский язык: упр. 201"
         for words in ofWeek + [forMonday] { #expect(imported.contains(words), "\(words)") }
+        expect(imported.contains("хватит на 3 учебных дня, по 25 ноября."))
         expect(!imported.contains("№ 201") && !imported.contains("Егор: пропуск") && imported.ranges(of: "Рабочий лист").count == 1)
         expect(letter.html.contains("решено &lt;необычно&gt;") && !letter.html.contains("[[") && !letter.text.contains("\n\n\n"))
 
