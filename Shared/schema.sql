@@ -333,102 +333,36 @@ create table protective_act (
     person_id uuid,
     -- A second person, who is only named.
     other_id uuid,
-    -- Set only while a carried-over row is due or failed, because the backup may not know the people.
+    -- Set only while a carried-over row is due or listed, because the backup may not know the people.
     names text,
     details jsonb not null default '{}',
     state text not null default 'applied',
+    -- The operator has left the act out of a restore, so no restore applies it.
+    left_out boolean not null default false,
+    -- The school has ticked the listed act off; its state is then «checked».
+    ticked boolean not null default false,
     constraint protective_act_state_known check (state in ('applied', 'due', 'failed', 'checked'))
 );
 create index protective_act_age on protective_act (at);
 create index protective_act_due on protective_act (at, id) where state = 'due';
-create index protective_act_failed on protective_act (school_id) where state = 'failed';
+create index protective_act_failed on protective_act (school_id) where state = 'failed' or ticked;
 create index protective_act_person on protective_act (person_id) where person_id is not null;
 create index protective_act_subject on protective_act (subject, kind);
 
--- What a restore reads from the data that it replaces. A token lives for minutes, so only the last hour's ended sessions matter to a copy.
-create view protective_act_named as
-select a.id, a.at, a.kind, a.subject, a.school_id, a.person_id, a.other_id, n.names, a.details, a.state,
-    concat_ws('; ', replace(a.kind, '-', ' '), n.names, a.details ->> 'title', ( select directory_school.name
-           from directory_school
-          where directory_school.id = a.school_id)) as summary
-   from protective_act a
-     cross join lateral ( select coalesce(a.names, string_agg(concat_ws(' ', p.surname, p.given_name, p.patronymic), ', ' order by (p.id <> a.person_id))) as names
-           from directory_person p
-          where p.id in (a.person_id, a.other_id)) n
-union all
- select directory_ended_session.id, directory_ended_session.ended_at as at, 'copy-of-ended-session' as kind,
-    directory_ended_session.id::text as subject, null::uuid as school_id, directory_ended_session.person_id,
-    null::uuid as other_id, null::text as names, '{}' as details, 'applied' as state,
-    'copy of ended session' as summary
-   from directory_ended_session
-  where directory_ended_session.ended_at > (now() - '01:00:00'::interval);
-
--- An act that is being applied again keeps its row, so the three functions do nothing meanwhile.
-create function is_reapplying_protection() returns boolean language sql stable as $$
-    select coalesce(current_setting('zvonok.reapplying_protection', true) = 'yes', false)
-$$;
-
--- Adds an act; several may share a subject. Without a school it takes that of the pupil among the two people, or the first one's.
-create function record_protection(act text, about text, who uuid, other uuid, school uuid, facts jsonb)
-    returns void language plpgsql set search_path from current as $$
-begin
-    if is_reapplying_protection() then return; end if;
-    insert into protective_act (kind, subject, person_id, other_id, details, school_id)
-    values (act, about, who, other, coalesce(facts, '{}'), coalesce(
-        school,
-        (select u.school_id from directory_pupil u where u.id in (who, other) limit 1),
-        (select p.school_id from directory_person p where p.id = who)));
-end $$;
-
--- Deletes all acts of a kind about a subject.
-create function cancel_protection(act text, about text) returns void language plpgsql set search_path from current as $$
-begin
-    if is_reapplying_protection() then return; end if;
-    delete from protective_act where subject = about and kind = act;
-end $$;
+-- ---- amend_protection.sql ---------------------------------------------------------------------------------------------------------------
 
 -- Replaces the details of all acts of a kind about a subject, which keep their times.
-create function amend_protection(act text, about text, facts jsonb) returns void language plpgsql set search_path from current as $$
-begin
-    if is_reapplying_protection() then return; end if;
-    update protective_act set details = facts where subject = about and kind = act;
-end $$;
+create function amend_protection(act text, about text, facts jsonb) returns void;
 
--- The service's copy of Identity's acts. Each subject has one row, with the latest state; a new restriction gives it a new id.
-create function record_copied_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    act text;
-    who uuid := new.id;
-    facts jsonb;
-    is_narrowed boolean;
-begin
-    case tg_table_name
-    when 'directory_rights' then
-        act := 'copy-of-rights';
-        facts := to_jsonb(new);
-        is_narrowed := new.ended > old.ended or not new.roles @> old.roles or not new.children @> old.children
-            or not old.pickup_restrictions @> new.pickup_restrictions or not old.former_children @> new.former_children
-            or jsonb_path_query_array(new.children, '$[*].until') <> jsonb_path_query_array(old.children, '$[*].until');
-    when 'directory_school' then
-        act := 'copy-of-school';
-        who := null;
-        facts := to_jsonb(new) - 'contacts';
-        is_narrowed := new.closed_on is not null and new.closed_on is distinct from old.closed_on
-            or old.admissions is not null and new.admissions is distinct from old.admissions;
-    when 'directory_person' then
-        act := 'copy-of-erased-name';
-        facts := jsonb_build_object('epoch', new.epoch, 'version', new.version);
-        is_narrowed := new.surname = '—';
-        if not is_narrowed then perform cancel_protection(act, new.id::text); end if;
-    end case;
-    if is_narrowed then
-        perform cancel_protection(act, new.id::text);
-        perform record_protection(act, new.id::text, who, null, null, facts);
-    else
-        perform amend_protection(act, new.id::text, facts);
-    end if;
-    return null;
-end $$;
+-- ---- cancel_protection.sql --------------------------------------------------------------------------------------------------------------
+
+-- Deletes all acts of a kind about a subject.
+create function cancel_protection(act text, about text) returns void;
+
+-- ---- is_reapplying_protection.sql -------------------------------------------------------------------------------------------------------
+
+-- An act that is being applied again keeps its row, so recording, cancelling and amending do nothing meanwhile.
+create function is_reapplying_protection() returns boolean;
 
 -- ---- keep_roles.sql ---------------------------------------------------------------------------------------------------------------------
 
@@ -441,10 +375,41 @@ create function keep_roles() returns trigger;
 -- A change of year and a pupil's state arrive through different queues. The school's lock makes the later one see the earlier.
 create function keep_stays() returns trigger;
 
+-- ---- protective_act_named.sql -----------------------------------------------------------------------------------------------------------
+
+-- What a restore reads from the data that it replaces. A token lives for minutes, so only the last hour's ended sessions matter to a copy.
+create view protective_act_named as
+select a.id, a.at, a.kind, a.subject, a.school_id, a.person_id, a.other_id, n.names, a.details, a.state, a.left_out,
+    a.ticked,
+    concat_ws('; ', replace(a.kind, '-', ' '), n.names, a.details ->> 'title', a.details ->> 'role', ( select directory_school.name
+           from directory_school
+          where directory_school.id = a.school_id)) as summary
+   from protective_act a
+     cross join lateral ( select coalesce(a.names, string_agg(concat_ws(' ', p.surname, p.given_name, p.patronymic), ', ' order by (p.id <> a.person_id))) as names
+           from directory_person p
+          where p.id in (a.person_id, a.other_id)) n
+union all
+ select directory_ended_session.id, directory_ended_session.ended_at as at, 'copy-of-ended-session' as kind,
+    directory_ended_session.id::text as subject, null::uuid as school_id, directory_ended_session.person_id,
+    null::uuid as other_id, null::text as names, '{}' as details, 'applied' as state, false as left_out,
+    false as ticked, 'copy of ended session' as summary
+   from directory_ended_session
+  where directory_ended_session.ended_at > (now() - '01:00:00'::interval);
+
 -- ---- rebuild_stays.sql ------------------------------------------------------------------------------------------------------------------
 
 -- Rewrites the stays of these pupils from their states and from the scheduled changes of year of these schools.
 create function rebuild_stays(pupils uuid[], schools uuid[]) returns void;
+
+-- ---- record_copied_protection.sql -------------------------------------------------------------------------------------------------------
+
+-- The service's copy of Identity's acts. Each subject has one row, with the latest state; a new restriction gives it a new id.
+create function record_copied_protection() returns trigger;
+
+-- ---- record_protection.sql --------------------------------------------------------------------------------------------------------------
+
+-- Adds an act; several may share a subject. Without a school it takes that of the pupil among the two people, or the first one's.
+create function record_protection(act text, about text, who uuid, other uuid, school uuid, facts jsonb) returns void;
 
 -- ---- stay_with_grade.sql ----------------------------------------------------------------------------------------------------------------
 

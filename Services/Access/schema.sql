@@ -1047,101 +1047,6 @@ create table parked_batch (
     received_at timestamptz not null
 );
 
--- ---- Migrations/2420-protective-acts.sql ------------------------------------------------------------------------------------------------
--- These triggers record the acts that AccessService.protections applies again after a restore.
-
--- A card is named by its holder and number, because it gets a new identifier whenever it is given anew.
-create function record_card_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    about text := new.person_id || ' ' || new.low16;
-    facts jsonb := jsonb_build_object('value', new.value, 'mask', new.mask, 'isByFamily', new.is_lost,
-        'isByHolder', coalesce(new.blocked_by_holder_in = new.version, false));
-begin
-    if tg_op = 'INSERT' then
-        perform cancel_protection('card-ended', about), cancel_protection('card-blocked', about);
-    elsif old.status = 'ended' then
-        return null;
-    elsif new.status = 'blocked' then
-        perform record_protection('card-blocked', about, new.person_id, null, null, facts);
-    elsif new.status <> 'ended' then
-        perform cancel_protection('card-blocked', about);
-    -- A leaver's cards and an expired card end by themselves.
-    elsif new.left_as is null and coalesce(new.valid_until >= current_date, true) then
-        perform record_protection('card-ended', about, new.person_id, null, null, facts);
-    end if;
-    return null;
-end
-$$;
-
--- A new password is two acts: a restore revokes the old one again, and lists the new one, which it does not bring back.
-create function record_device_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('title', coalesce(new.own_name, new.name));
-begin
-    perform cancel_protection('device-password-issued', new.id::text);
-    if new.ended then
-        perform record_protection('device-retired', new.id::text, null, null, new.school_id, facts);
-    else
-        perform record_protection('device-password-revoked', new.id::text, null, null, new.school_id, facts);
-        perform record_protection('device-password-issued', new.id::text, null, null, new.school_id, facts);
-    end if;
-    return null;
-end
-$$;
-
--- The act names every withdrawn permission of the day that no standing one covers, because a backup may hold any of them.
-create function record_leave_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    about text := concat_ws(' ', new.person_id, new.day, new.is_by_teacher);
-    facts jsonb;
-begin
-    with own as (select * from leave_permission where person_id = new.person_id and day = new.day and is_by_teacher = new.is_by_teacher)
-    select jsonb_object_agg(id, withdrawn_by) into facts from own
-    where withdrawn_at is not null and not exists (select from own s where s.withdrawn_at is null and s.from_time <= own.from_time);
-    if facts is null or tg_op = 'UPDATE' then perform cancel_protection('leave-permission-withdrawn', about); end if;
-    if facts is null then return null; end if;
-    if tg_op = 'UPDATE' then
-        perform record_protection('leave-permission-withdrawn', about, new.person_id, null, new.school_id, facts);
-    else
-        perform amend_protection('leave-permission-withdrawn', about, facts);
-    end if;
-    return null;
-end
-$$;
-
-create function record_leave_rule_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('lastGrade', new.last_grade);
-begin
-    if tg_op = 'DELETE' then
-        perform cancel_protection('early-leave-rule-widened', old.school_id::text);
-    elsif new.last_grade > coalesce(old.last_grade, 0) then
-        perform record_protection('early-leave-rule-widened', new.school_id::text, null, null, new.school_id, facts);
-    elsif new.last_grade < old.last_grade then
-        perform amend_protection('early-leave-rule-widened', new.school_id::text, facts);
-    end if;
-    return null;
-end
-$$;
-
-create function record_visitor_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    perform record_protection('visitor-cancelled', new.id::text, null, null, new.school_id, null);
-    return null;
-end
-$$;
-
--- The copies of what lets a pupil out: Journal's permissions and notes, and Notifier's places on trips.
-create function record_release_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    perform cancel_protection('copy-of-ended-release', new.id::text);
-    if new.ended or not old.ended then
-        perform record_protection('copy-of-ended-release', new.id::text, new.person_id, null, new.school_id, null);
-    end if;
-    return null;
-end
-$$;
-
 -- ---- Migrations/2431-shared-lost-periods.sql --------------------------------------------------------------------------------------------
 
 -- The name under which release 1.2.0 reads and writes `lost_writes`.
@@ -1158,6 +1063,25 @@ create function note_list_change() returns trigger;
 -- A card's schools are looked up when the note is taken: its owner may be moving to another in a transaction that this one cannot see.
 -- A deleted card finds its schools by `list_user`, and an erasure notes them too (`WhatIsKept`).
 create function note_card_change() returns trigger;
+
+-- ---- record_protections.sql -------------------------------------------------------------------------------------------------------------
+-- These triggers record the acts that AccessService.protections applies again after a restore.
+
+-- A card is named by its holder and number, because it gets a new identifier whenever it is given anew.
+create function record_card_protection() returns trigger;
+
+-- A new password is two acts: a restore revokes the old one again, and lists the new one, which it does not bring back.
+create function record_device_protection() returns trigger;
+
+-- The act names every withdrawn permission of the day that no standing one covers, because a backup may hold any of them.
+create function record_leave_protection() returns trigger;
+
+create function record_leave_rule_protection() returns trigger;
+
+create function record_visitor_protection() returns trigger;
+
+-- The copies of what lets a pupil out: Journal's permissions and notes, and Notifier's places on trips.
+create function record_release_protection() returns trigger;
 
 -- =========================================================================================================================================
 -- What Access adds to the tables of Shared/schema.sql

@@ -1326,92 +1326,6 @@ create table former_subsidy_ration (
     primary key (school_id, title, until_on, is_one_day)
 );
 
--- ---- Migrations/2421-protective-acts.sql ------------------------------------------------------------------------------------------------
--- These triggers record the acts that CanteenService.protections applies again after a restore.
-
-create function record_diet_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    if new.ended_at is not null then
-        perform cancel_protection('allergy-or-diet-recorded', new.id::text), cancel_protection('allergy-or-diet-confirmed', new.id::text);
-    elsif tg_op = 'INSERT' then
-        perform record_protection('allergy-or-diet-recorded', new.id::text, new.person_id, null, null, jsonb_build_object(
-            'kind', new.kind, 'what', new.what, 'until', new.until_on, 'by', new.said_by, 'isByNurse', new.confirmed_at is not null,
-            'isHidden', false));
-    else
-        perform record_protection(
-            'allergy-or-diet-confirmed', new.id::text, new.person_id, null, null, jsonb_build_object('by', new.confirmed_by));
-    end if;
-    return null;
-end
-$$;
-
-create function record_ban_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    if tg_op = 'DELETE' then
-        perform cancel_protection('buffet-ban', old.id::text);
-    else
-        perform record_protection('buffet-ban', new.id::text, new.person_id, null, null,
-            jsonb_build_object('scope', new.scope, 'name', new.name, 'by', new.set_by));
-    end if;
-    return null;
-end
-$$;
-
--- The act is a food's latest label. A day's dishes are replaced together, and a backup can hold only a day that had a menu before.
-create function record_label_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('title', new.name, 'label', new.allergens);
-    school uuid;
-begin
-    if tg_table_name = 'product' then
-        perform cancel_protection('product-labelled', new.id::text);
-        perform record_protection('product-labelled', new.id::text, null, null, new.school_id, facts);
-        return null;
-    end if;
-    select m.school_id into school from meal join menu m on m.id = meal.menu_id
-    where meal.id = new.meal_id and m.version > 1 and m.day >= current_date - 1;
-    if found then
-        perform cancel_protection('dish-labelled', new.meal_id || ' ' || new.name);
-        perform record_protection('dish-labelled', new.meal_id || ' ' || new.name, null, null, school,
-            facts || jsonb_build_object('meal', new.meal_id))
-        where new.allergens <> '';
-    end if;
-    return null;
-end
-$$;
-
-create function record_till_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    perform record_protection('till-retired', new.id::text, null, null, new.school_id, jsonb_build_object('title', new.name));
-    return null;
-end
-$$;
-
-create function record_card_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    perform cancel_protection('copy-of-blocked-card', new.id::text);
-    if new.status in ('blocked', 'ended') then
-        perform record_protection('copy-of-blocked-card', new.id::text, new.person_id, null, null, null);
-    end if;
-    return null;
-end
-$$;
-
--- Without the consent the nurse may not read an entry in the list of unapplied acts either.
-create function record_consent_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    if is_reapplying_protection() then return null; end if;
-    update protective_act set details = details || jsonb_build_object('isHidden', not new.holds)
-    where person_id = new.person_id and kind = 'allergy-or-diet-recorded';
-    if new.holds then
-        perform cancel_protection('copy-of-withdrawn-consent', new.person_id::text);
-    else
-        perform record_protection('copy-of-withdrawn-consent', new.person_id::text, new.person_id, null, null, null);
-    end if;
-    return null;
-end
-$$;
-
 -- ---- Migrations/2460-coming-meals.sql ---------------------------------------------------------------------------------------------------
 
 -- The coming ordered meals of a child and the family's share of them, as they were last published.
@@ -1459,3 +1373,20 @@ select stay.person_id, stay.school_id, stay.class_id, stay.grade, category.id as
                   where r.category_id = category.id), held.valid_from, stay.from_on) as from_on,
             least('9999-12-31', category.valid_until, held.valid_until, stay.until_on) as until_on) term
   where term.from_on <= term.until_on;
+
+-- ---- record_protections.sql -------------------------------------------------------------------------------------------------------------
+-- These triggers record the acts that CanteenService.protections applies again after a restore.
+
+create function record_diet_protection() returns trigger;
+
+create function record_ban_protection() returns trigger;
+
+-- The act is a food's latest label. A day's dishes are replaced together, and a backup can hold only a day that had a menu before.
+create function record_label_protection() returns trigger;
+
+create function record_till_protection() returns trigger;
+
+create function record_card_protection() returns trigger;
+
+-- Without the consent the nurse may not read an entry in the list of unapplied acts either.
+create function record_consent_protection() returns trigger;

@@ -3621,79 +3621,27 @@ create table teacher_sighting (
 );
 create index teacher_sighting_of_person on teacher_sighting (person_id);
 
--- ---- Migrations/2423-protective-acts.sql ------------------------------------------------------------------------------------------------
--- These triggers record the acts that JournalService.protections applies again after a restore.
-
--- What a permission shares with the one that replaces it: its collector, leaving alone, or a guardian's own number.
-create function pickup_subject(p pickup_permission) returns text language sql stable as $$
-    select concat_ws(' ', p.person_id, p.school_id, case when p.alone_from is null then p.given_by end, md5(lower(p.name)))
-$$;
-
--- The act names every withdrawn permission of the subject that no standing one covers, because a backup may hold any of them.
-create function record_pickup_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    about text := pickup_subject(new);
-    facts jsonb;
-begin
-    with own as (select * from pickup_permission p where p.person_id = new.person_id and pickup_subject(p) = about)
-    select jsonb_object_agg(id, withdrawn_by) into facts from own
-    where withdrawn_at is not null
-        and not exists (select from own s where s.withdrawn_at is null and (s.alone_from is null or s.alone_from <= own.alone_from));
-    if facts is null or tg_op = 'UPDATE' then perform cancel_protection('pickup-permission-withdrawn', about); end if;
-    if facts is null then return null; end if;
-    if tg_op = 'UPDATE' then
-        perform record_protection('pickup-permission-withdrawn', about, new.person_id, null, new.school_id, facts);
-    else
-        perform amend_protection('pickup-permission-withdrawn', about, facts);
-    end if;
-    return null;
-end
-$$;
-
--- A note lets a pupil out, and keeps the school from missing him. One whose days are over does neither.
-create function record_note_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('isWithdrawn', new.ended, 'from', new.from_on, 'until', new.until_on, 'by', new.written_by,
-        'firstLesson', new.first_lesson, 'lastLesson', new.last_lesson, 'leavesAt', to_char(new.leaves_at, 'HH24:MI'));
-begin
-    if new.ended or new.from_on > old.from_on or new.until_on < old.until_on or new.leaves_at > old.leaves_at
-        or coalesce(new.first_lesson, 0) > coalesce(old.first_lesson, 0) or coalesce(new.last_lesson, 99) < coalesce(old.last_lesson, 99)
-    then
-        perform record_protection('absence-note-cut', new.id::text, new.person_id, null, new.school_id, facts);
-    else
-        perform amend_protection('absence-note-cut', new.id::text, facts);
-    end if;
-    return null;
-end
-$$;
-
-create function record_calendar_protection() returns trigger language plpgsql set search_path from current as $$
-begin
-    perform record_protection('calendar-link-revoked', new.id::text, new.person_id, new.child_id, null, null);
-    return null;
-end
-$$;
-
--- The digest tells whether a backup has the code word that the family has now.
-create function record_enrolment_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('by', new.set_by, 'digest', case when new.presence = 'codeWord' then md5(new.code_word_hash) end);
-begin
-    if new.presence = 'name' then
-        perform cancel_protection('enrolment-restricted', new.person_id::text);
-    elsif old.presence = 'forbidden' then
-        perform amend_protection('enrolment-restricted', new.person_id::text, facts);
-    else
-        perform record_protection('enrolment-restricted', new.person_id::text, new.person_id, null, null, facts);
-    end if;
-    return null;
-end
-$$;
-
 -- ---- Extracurricular/Supplementary/Organisations/keep_school_words.sql ------------------------------------------------------------------
 
 -- Keeps the name in school_words the same as Directory's, so that a search need not read and stem every organisation's name.
 create function keep_school_words() returns trigger;
+
+-- ---- record_protections.sql -------------------------------------------------------------------------------------------------------------
+-- These triggers record the acts that JournalService.protections applies again after a restore.
+
+-- What a permission shares with the one that replaces it: its collector, leaving alone, or a guardian's own number.
+create function pickup_subject(p pickup_permission) returns text;
+
+-- The act names every withdrawn permission of the subject that no standing one covers, because a backup may hold any of them.
+create function record_pickup_protection() returns trigger;
+
+-- A note lets a pupil out, and keeps the school from missing him. One whose days are over does neither.
+create function record_note_protection() returns trigger;
+
+create function record_calendar_protection() returns trigger;
+
+-- The digest tells whether a backup has the code word that the family has now.
+create function record_enrolment_protection() returns trigger;
 
 -- ---- Family/Statistics/stamp_marks.sql --------------------------------------------------------------------------------------------------
 

@@ -1825,9 +1825,12 @@ create table statement_payment (
     -- Null where a statement with a sufficient total has released the payment.
     released_by uuid,
     released_at timestamptz,
+    -- When its statement, which exceeded the bank's own total, was last loaded. The payments of one loading share it.
+    held_at timestamptz,
     constraint statement_payment_once primary key (partner_id, number)
 );
 create index statement_payment_held on statement_payment (school_id) where excess is not null and released_at is null;
+create index statement_payment_held_together on statement_payment (held_at) where excess is not null;
 create index statement_payment_of_caterer on statement_payment (caterer_id) where caterer_id is not null and person_id is null;
 create index statement_payment_of_day on statement_payment (partner_id, day);
 create index statement_payment_of_document on statement_payment (document, day);
@@ -1836,6 +1839,7 @@ create index statement_payment_of_person on statement_payment (person_id);
 -- Finds what a school's statements have brought for pupils of other schools.
 create index statement_payment_of_school on statement_payment (school_id);
 create index statement_payment_with_digests on statement_payment (brought_at) where payer_digest <> '' or purpose_digest <> '';
+create index statement_payment_with_excess on statement_payment (school_id) where excess is not null;
 create index statement_payment_with_words on statement_payment (words_until) where words_until is not null;
 
 -- What an accountant decided about a line that could not be credited as it was written. It outlives the line.
@@ -2636,38 +2640,6 @@ create table town_category_title (
     primary key (municipality_id, title)
 );
 
--- ---- Migrations/2422-protective-acts.sql ------------------------------------------------------------------------------------------------
--- These triggers record the acts that LedgerService.protections applies again after a restore.
-
--- A limit that is raised again may still be below the backup's, so its acts stay, with the new sum.
-create function record_limit_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('limit', new.limit_after, 'by', new.by_id);
-begin
-    if new.limit_after is null then
-        perform cancel_protection('daily-limit-lowered', new.account_id::text);
-    elsif new.limit_after > new.limit_before then
-        perform amend_protection('daily-limit-lowered', new.account_id::text, facts);
-    else
-        perform record_protection('daily-limit-lowered', id::text, person_id, null, school_id, facts)
-        from meals_account where id = new.account_id;
-    end if;
-    return null;
-end
-$$;
-
--- A new key is two acts: a restore revokes the old one again, and names the new one, which it does not bring back.
-create function record_partner_protection() returns trigger language plpgsql set search_path from current as $$
-declare
-    facts jsonb := jsonb_build_object('title', new.name);
-begin
-    perform cancel_protection('partner-key-issued', new.name);
-    if old.revoked_at is null then perform record_protection('partner-key-revoked', new.name, null, null, null, facts); end if;
-    if new.revoked_at is null then perform record_protection('partner-key-issued', new.name, null, null, null, facts); end if;
-    return null;
-end
-$$;
-
 -- ---- Migrations/2432-lost-payments.sql --------------------------------------------------------------------------------------------------
 
 -- One row is a payment, refund or opening balance that a restore took away, which the accountant ticks off.
@@ -2678,7 +2650,12 @@ create table lost_payment (
     -- The restored data may lack this account.
     account_id uuid not null,
     account_number text not null,
+    -- The pupil's number in the roster, if the restored data lack his account.
+    roster_number text,
+    -- The pupil's class, if the restored data lack his account.
+    class_name text,
     kind text not null,
+    -- How the payment came. Of a payout: 'cashDesk', or null if a bank paid it.
     method text,
     -- What the account gained; below zero for what it lost.
     amount bigint not null,
@@ -2759,6 +2736,24 @@ create table set_aside_payout (
     constraint set_aside_payout_amount_positive check (amount > 0),
     constraint set_aside_payout_takes_two check (confirmed_by <> asked_by)
 );
+
+-- ---- Migrations/2495-closing-refunds.sql ------------------------------------------------------------------------------------------------
+
+-- One row is the refund of the paid days of a service on which its school is closed.
+create table closing_refund (
+    -- of its transfer
+    id uuid primary key,
+    due_id uuid not null references service_due (id),
+    first_on date not null,
+    -- included
+    last_on date not null,
+    amount bigint not null,
+    constraint closing_refund_amount_positive check (amount > 0),
+    constraint closing_refund_days_in_order check (last_on >= first_on)
+);
+create unique index closing_refund_once on closing_refund (due_id, first_on);
+create trigger closing_refund_never_changes before delete or update or truncate on closing_refund
+    for each statement execute function refuse_change();
 
 -- ---- Bookkeeping/Books/account_line.sql -------------------------------------------------------------------------------------------------
 
@@ -3052,6 +3047,18 @@ create function post_charge() returns trigger;
 
 -- Whether an account is of somebody who provides paid services.
 create function provides_service(payee uuid) returns boolean;
+
+-- ---- PupilAccounts/Limits/record_limit_protection.sql -----------------------------------------------------------------------------------
+
+-- Records the acts that LedgerService.protections applies again after a restore.
+-- A limit that is raised again may still be below the backup's, so its acts stay, with the new sum.
+create function record_limit_protection() returns trigger;
+
+-- ---- Payments/Partners/record_partner_protection.sql ------------------------------------------------------------------------------------
+
+-- Records the acts that LedgerService.protections applies again after a restore.
+-- A new key is two acts: a restore revokes the old one again, and names the new one, which it does not bring back.
+create function record_partner_protection() returns trigger;
 
 -- ---- Bookkeeping/Books/refuse_change.sql ------------------------------------------------------------------------------------------------
 
