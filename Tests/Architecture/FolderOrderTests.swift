@@ -16,7 +16,9 @@ import Testing
         ],
         "Canteen": [
             "MealPlanning": ["Live", "Calendar", "Menu", "PageParts", "Rations", "Kiosk", "FederalFiles"],
-            "Diners": ["Cards", "Moves", "Absences", "Categories", "Orders", "YearChange", "Allergens", "Diets", "Bans", "OpeningBalances"],
+            "Diners": [
+                "Cards", "Moves", "Absences", "Categories", "Orders", "YearChange", "Allergens", "Diets", "Bans", "OpeningBalances",
+            ],
             "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
             "Reporting": ["Comparison", "SchoolToday", "Portions", "Purchases", "Month", "HotMeals", "Export"],
