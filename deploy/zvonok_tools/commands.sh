@@ -7,7 +7,7 @@ zvonok_service() {
     local program=/usr/lib/zvonok/kept/$1/current/$1 config=/etc/zvonok/$1.yaml
     shift
     case " $* " in
-    "  " | " settings "* | " help "* | *" --help "* | " --version " | *" --config "*) "$program" "$@" ;;
+    "  " | " settings "* | " asyncapi " | " help "* | *" --help "* | " --version " | *" --config "*) "$program" "$@" ;;
     *) "$program" "$@" --config "$config" ;;
     esac
 }
