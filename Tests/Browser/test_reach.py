@@ -78,6 +78,8 @@ UNLINKED = [
     ("/journal/(schools|classes)/_/new-year(/clubs)?|/journal/groups/_/next-year", {"curator", "director"},
      "once the change of year is scheduled"),
     ("/identity/classes/_/newcomers/invitations", {"curator"}, "once the class expects newcomers"),
+    (r"/\w+/protections", EVERYBODY, "once a restore has left protective acts to repeat"),
+    ("/ledger/schools/_/lost-payments", STAFF, "once a restore has taken payments away"),
     ("/ledger/schools/_/set-aside", HEADS, "beside a set-aside row of confirmed opening balances"),
     ("/ledger/desk/bank", {"accountant"}, "once a bank statement is loaded"),
     ("/ledger/caterers/_/statement-lists", {"catererAccountant"}, "once the caterer holds a school's money"),
