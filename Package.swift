@@ -245,6 +245,7 @@ let executables: [Target] = [
             "CashOffice/Desk/keep_desk_day_closed", "CashOffice/Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
             "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended", "PupilAccounts/Moves/note_crossing",
             "PupilAccounts/Limits/record_limit_protection", "Payments/Partners/record_partner_protection",
+            "Overviews/LostPayments/lost_payment_account",
         ]),
     .service(
         "Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled", "record_protections"]),

@@ -9,11 +9,7 @@ import Postgres
 /// The entry keeps the lost one's ID, which is also its request's, so it is booked once even if the backup has the request.
 struct BookLostPayout {
     /// Of the row `l` of `lost_payment`: its account, or else that of the school's only pupil with its roster number.
-    static let account: SQL = """
-        coalesce((select m.id from meals_account m where m.id = l.account_id), (
-            select (array_agg(m.id))[1] from directory_pupil p join meals_account m on m.person_id = p.id
-            where p.school_id = l.school_id and p.roster_number = l.roster_number and not p.ended having count(*) = 1))
-        """
+    static let account: SQL = "lost_payment_account(l.account_id, l.school_id, l.roster_number)"
 
     let line: UUID
     let school: UUID
