@@ -2893,7 +2893,8 @@ create function keep_desk_day_closed() returns trigger;
 -- ---- Purchases/Refunds/keep_request_ended.sql -------------------------------------------------------------------------------------------
 
 -- A request for a refund (AC-12) or for money to be paid out (BY-04) ends once, and what was asked stays as it was asked.
--- Only a request that has lapsed can still be recorded as paid, because the bank may have had its order.
+-- Only a request that has lapsed can still be recorded as paid, because the bank may have had its order, and so can one whose
+-- payment a restore took away.
 create function keep_request_ended() returns trigger;
 
 -- ---- PaidServices/keep_service_due_ended.sql --------------------------------------------------------------------------------------------
@@ -2917,6 +2918,11 @@ union all
     null::bigint as balance
    from charge
   where charge.payee_id is not null;
+
+-- ---- Overviews/LostPayments/lost_payment_account.sql ------------------------------------------------------------------------------------
+
+-- The account of a lost payment: the one that it had, or else that of the school's only pupil with its roster number.
+create function lost_payment_account(account uuid, school uuid, roster text) returns uuid;
 
 -- ---- Purchases/Charging/meal_line.sql ---------------------------------------------------------------------------------------------------
 

@@ -327,6 +327,7 @@ struct VerifyBooks {
                 select format('movement %s left %s', e.movement_id, e.balance)
                 from leg e join movement t on t.id = e.movement_id
                 where e.balance < 0 and e.amount < 0 and not t.offline and t.kind not in ('return', 'correction')
+                    and not exists (select from lost_payment l where l.id = t.id and l.kind = 'payout')
                 order by e.account_id, e.position limit 1
                 """),
     ]
