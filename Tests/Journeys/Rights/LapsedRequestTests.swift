@@ -33,6 +33,19 @@ import Testing
         }
     }
 
+    @Test("BY-04: a lapsed request that the bank has paid is booked into debt when the released money is gone") func spent() async throws {
+        try await RightsSchool.with { school in
+            let requests = "/ledger/schools/\(school.school)/cash-outs"
+            let lapsed = try await Self.askForMoney(at: school)
+            try await school.endFathersRights()
+            try await school.send(as: "MOTHER", "/ledger/children/\(school.boy)/cash-outs", school.payoutForm(1000))
+            let waiting = try await school.rows(at: "ledger", "select id from cash_out where state = 'asked'", as: UUID.self)
+            try await school.send(as: "HEAD", "\(requests)/\(try #require(waiting.first).text)/payment", ["paper": "18"])
+            try await school.send(as: "HEAD", "\(requests)/\(lapsed.text)/payment", ["paper": "17", "sent": "yes"])
+            try await expectEqual(school.money(), [-1000, 0])
+        }
+    }
+
     @Test("BY-04: a request with a payment order waits with a warning, and its order is not given out again") func ordered() async throws {
         try await RightsSchool.with { school in
             let request = try await Self.askForMoney(at: school)

@@ -328,6 +328,7 @@ struct VerifyBooks {
                 from leg e join movement t on t.id = e.movement_id
                 where e.balance < 0 and e.amount < 0 and not t.offline and t.kind not in ('return', 'correction')
                     and not exists (select from lost_payment l where l.id = t.id and l.kind = 'payout')
+                    and not exists (select from cash_out c where c.id = t.id and c.has_lapsed)
                 order by e.account_id, e.position limit 1
                 """),
     ]

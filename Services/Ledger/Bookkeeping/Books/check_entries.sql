@@ -1,4 +1,4 @@
--- revision 7
+-- revision 8
 -- All legs of a transfer come in one statement and sum to zero; each names a known transfer and account, and a
 -- child's leg its place. What a child pays never takes his account below zero, but by a sale without a connection, and
 -- by a correction or a return: what a bank has given back already is written whatever is left. Nor does it have the place that a charge of one row
@@ -27,9 +27,10 @@ begin
             from added window whole as (partition by added.transfer_id)
         ) a
         left join lateral (
-            -- A payout that a restore took away has been handed over already.
+            -- A payout has been handed over already if a restore took it away, or if the bank paid it before its request lapsed.
             select m.offline or m.kind in ('return', 'correction')
-                or m.kind = 'payout' and exists (select from lost_payment l where l.id = m.id offset 0) as may_owe
+                or m.kind = 'payout' and (exists (select from lost_payment l where l.id = m.id offset 0)
+                    or exists (select from cash_out c where c.id = m.id and c.has_lapsed offset 0)) as may_owe
             from transfer m where m.id = a.transfer_id limit 1
         ) t on true
     ) n
