@@ -84,6 +84,9 @@ struct ListImporter: TableImporter {
         if !questions.isEmpty, list.outcome == nil, progress.loading == nil {
             page.ask(questions, try await FormRenderer(for: visit, errors: errors))
         }
+        if FurtherImports.includes(door.path) {
+            page.further = try await FurtherImports(after: list, at: door.path, of: visit.uuid("school"), visit, database)
+        }
         return page
     }
 

@@ -152,6 +152,7 @@ public struct ImportedListPage: Page {
     let storedMore: String?
     private(set) var mayTake: Bool
     let nextStep: Step?
+    var further: FurtherImports?
     let matrix: MatrixView?
     private(set) var questions: [Field] = []
     /// Whether the list cannot be loaded before a question is answered.

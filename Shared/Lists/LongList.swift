@@ -35,7 +35,8 @@ enum LongList {
         let form: Form = (try? await visit.formReader().form) ?? Form(values: [:])
         let values: [String] = Array(form.values.values.joined()) + Array(visit.queryReader.form.values.values.joined())
         let texts: [Data] = values.filter { $0.utf8.count > usualRows }.map { Data($0.utf8) }
-        let sent: [Data] = form.files.values.compactMap { $0.first?.content } + texts
+        let carried: [Data] = CarriedFile.file(in: form).map { [$0.content] } ?? []
+        let sent: [Data] = form.files.values.compactMap { $0.first?.content } + carried + texts
         // No import reads more than a file and a text, and measuring many files would be heavy work itself.
         guard sent.count <= 2 else { return true }
         if !sent.isEmpty, try await BackgroundThread.run({ sent.contains { isLong($0) } }) { return true }

@@ -44,7 +44,7 @@ extension Inputs {
 
     private static func definitions(in value: Any) -> [InputDefinition] {
         if let input = value as? any DefinedInput {
-            return [input.definition] + (input.definition.takesPasted ? [PastedCells.definition] : [])
+            return [input.definition] + (input.definition.takesPasted ? [PastedCells.definition, CarriedFile.definition] : [])
         }
         if let redefined = value as? RedefinedInputs { return redefined.changed }
         return Mirror(reflecting: value).children.flatMap { definitions(in: $0.value) }

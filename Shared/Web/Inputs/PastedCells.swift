@@ -10,8 +10,11 @@ struct PastedCells: Encodable, Sendable, Equatable {
     /// What a refused form had in it.
     let cells: String
 
-    /// Returns the files that were chosen, or else the pasted cells as a text file. Tabs at the ends are empty cells, so none is trimmed.
+    /// Returns the files that were chosen or carried, or else the pasted cells as a text file.
+    ///
+    /// Tabs at the ends are empty cells, so none is trimmed.
     static func files(besides chosen: [FormFile], in reader: FormReader) throws(InputError) -> [FormFile] {
+        if chosen.isEmpty, let carried: FormFile = CarriedFile.file(in: reader.form) { return [carried] }
         guard let text: String = reader.form[definition.name], !text.allSatisfy(\.isWhitespace) else { return chosen }
         guard chosen.isEmpty else { throw InputError(.tr("There is a file and a pasted list too. Leave one of them.")) }
         return [FormFile(name: reader.visit.tr("pasted list") + ".txt", content: Data(text.utf8))]
@@ -19,7 +22,7 @@ struct PastedCells: Encodable, Sendable, Equatable {
 }
 
 extension Input<FormFile> {
-    /// This input with a text area named `text` beside it, whose contents are read as the file.
+    /// This input with a text area named `text` beside it, whose contents are read as the file. It also takes a ``CarriedFile``.
     public var orPasted: Input {
         changed {
             $0.definition.takesPasted = true
