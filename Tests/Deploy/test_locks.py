@@ -6,7 +6,9 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
-LOCKS = {"running": "deploy/requirements.lock", "tests": "deploy/requirements-test.lock", "checks": "deploy/checks/requirements.lock"}
+LOCKS = {
+    "running": "deploy/requirements.lock", "tests": "deploy/requirements-test.lock", "checks": "deploy/checks/requirements.lock",
+    "generator": "deploy/requirements-generator.lock"}
 
 
 @pytest.mark.parametrize("name", LOCKS)
