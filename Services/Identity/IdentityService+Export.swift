@@ -20,7 +20,7 @@ extension IdentityService {
         omitted: [
             .secrets: """
             login session renewal device password_ticket signing_key guess letter_token second_factor recovery_code
-            factor_ticket pin snils particulars terminal_visit
+            factor_ticket pin snils particulars terminal_visit api_key api_key_scope
             """,
             .papers: "certificate certificate_account certificate_decision",
             .unfinished: """
@@ -28,7 +28,7 @@ extension IdentityService {
             study_certificate_request year_change year_change_class year_change_teacher year_change_decision
             year_change_newcomer year_change_step year_change_role year_change_part list_completion
             """,
-            .records: "audit audit_person look merging rights_ending pickup_restriction",
+            .records: "audit audit_person api_key_use look merging rights_ending pickup_restriction",
             .settings: "school former_school_name school_wording data_policy bank_details terminal post_role caterer_admission",
             .working: "forgotten_number consent_lapse begun_day mail_setting machine_check closing_preview",
         ])

@@ -9,6 +9,7 @@ extension IdentityService {
         "deletion_request": .lapses("LapsedDeletions closes it for good."),
         "transfer": .lapses("EndParentRights withdraws a request that is not carried out."),
         "study_certificate_request": .lapses("CertificateRequests leaves it out."),
+        "api_key_scope": .lapses("APIKeyFacts ends a scope with the role of its grantor."),
         "contract": .stands("The child's account and PIN rest on it until the office records another contract."),
         "pin": .stands("The child uses it. The page that ends the rights advises a new one."),
         "pickup_restriction rights_ending": .protectsChild,

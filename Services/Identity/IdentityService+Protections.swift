@@ -67,6 +67,8 @@ extension IdentityService {
         Protection("terminal-revoked", in: "terminal terminal_visit") { act, tx, _ in
             try RevokeTerminal(id: act.subjectID(), now: act.at).run(in: tx)
         },
+        Protection("api-key-ended", in: "api_key api_key_scope") { try ReapplyEndedKeys(act: $0, outbox: $2).apply(in: $1) },
+        Protection("api-scope-ended", in: "api_key_scope") { try ReapplyEndedKeys(act: $0, outbox: $2).apply(in: $1) },
     ]
 
     /// A pupil's leaving and the change of year are among them: a child who is wrongly listed is still looked for.
@@ -76,5 +78,6 @@ extension IdentityService {
         year_change_class year_change_teacher year_change_decision year_change_newcomer year_change_step year_change_role
         year_change_part list_number post_role former_name school_wording study_certificate study_certificate_request list_completion
         begun_day consent_lapse building machine_check mail_setting data_policy closing_preview former_school_name audit_person
+        api_key_use
         """
 }

@@ -63,6 +63,7 @@ import Web
         StudyCertificateRoutes(cabinet: cabinet).add(to: &book)
         BookRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
         SchoolExport.add(to: &book, cabinet)
+        RosterAPI.add(to: &book)
         KioskRoutes(cabinet: cabinet).add(to: &book)
         TerminalRoutes(cabinet: cabinet).add(to: &book)
         ContractRoutes(cabinet: cabinet).add(to: &book)
@@ -76,6 +77,7 @@ import Web
         PartnerStaffRoutes(cabinet: cabinet, kind: .municipality).add(to: &book)
         PartnerStaffRoutes(cabinet: cabinet, kind: .caterer).add(to: &book)
         AdmissionRoutes(cabinet: cabinet).add(to: &book)
+        APIKeyRoutes(cabinet: cabinet).add(to: &book)
         GuessRoutes(cabinet: cabinet).add(to: &book)
         AuditRoutes(database: parts.database).add(to: &book)
         ConsentRoutes(cabinet: cabinet).add(to: &book)
@@ -91,12 +93,16 @@ import Web
         LookRoutes(cabinet: cabinet).add(to: &book)
         MergingRoutes(cabinet: cabinet).add(to: &book)
         protections.add(to: &book, parts.database, parts.outbox)
+        book.promise(
+            .post, "/identity/sign-in", "/identity/sign-in/second-step", "/identity/session/renewal", "/identity/session/proof",
+            "/identity/schools/{school}/gradebook", "/identity/schools/{school}/modules", "/identity/transfers/{transfer}/confirmation",
+            "/identity/schools/{school}/lists", "/identity/schools/{school}/lists/{upload}")
         book.askAgain(before: .get, "/identity/schools/{school}/export.zip")
         return warning(.office, in: book, parts)
     }
 
     static let republications: [Republication] = [
-        .of(SchoolChanged.self, revision: 5) { try PeopleFacts.schools(.page($0), in: $1) },
+        .of(SchoolChanged.self, revision: 6) { try PeopleFacts.schools(.page($0), in: $1) },
         .of(ClassChanged.self) { try PeopleFacts.classes(.page($0), in: $1) },
         .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page($0), in: $1) },
         .of(PupilChanged.self, revision: 3) { try PeopleFacts.pupils(.page($0), in: $1) },
@@ -112,6 +118,7 @@ import Web
         .of(ParticularsChanged.self, ParticularsFacts.page),
         .of(CertificatePrinted.self, PublishStoredCertificates.printed),
         .of(SigningKeyChanged.self, SigningKeys.page),
+        .of(APIKeyChanged.self, APIKeyFacts.page),
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
@@ -120,13 +127,13 @@ import Web
             DueYearChanges(context: context), Housekeeping(context: context), DeleteOldLists(context: context),
             DueOrders(context: context), PublishPersonalFiles(context: context), PublishStoredCertificates(context: context),
             DueRightsEndings(context: context), DueTransfers(context: context), MeasureMachines(context: context),
-            EraseMergedAccounts(context: context),
+            EraseMergedAccounts(context: context), DuePlacements(context: context),
         ]
     }
 
     static let commands: [any AsyncParsableCommand.Type] = [
         FoundSchoolCommand.self, ImportRosterCommand.self, InviteCommand.self, SetPasswordCommand.self,
         ImportSnilsCommand.self, ResealSecretsCommand.self, WaitingTransfersCommand.self,
-        FoundMunicipalityCommand.self, FoundCatererCommand.self, PlaceSchoolCommand.self, SchoolCommand.self,
+        FoundMunicipalityCommand.self, FoundCatererCommand.self, PlaceSchoolCommand.self, SchoolCommand.self, APIKeyCommand.self,
     ]
 }

@@ -26,6 +26,7 @@ public enum RoleSections {
         ("department-categories", .setTownRules), ("department-terms", .setTownRules),
         ("caterer", .runCatering), ("caterer-menu", .runCatering), ("caterer-complaints", .runCatering),
         ("caterer-statements", .keepCatererBank), ("caterer-acts", .seeCatererActs), ("caterer-staff", .keepCatererStaff),
+        ("api-keys", .grantAPIScopes),
     ]
     public static let ofRegisters: [(section: String, permission: Permission)] = [
         ("certificate-desk", .keepCertificates), ("certificate-money", .seeCertificateMoney), ("certificate-terms", .setCertificateTerms),

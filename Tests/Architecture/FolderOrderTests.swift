@@ -35,7 +35,7 @@ import Testing
             "Enrolment": [
                 "Orders", "Moves", "Roster", "Export", "PeoplePages", "Merging", "Buildings", "Entry", "Letterhead", "OrderPages",
             ],
-            "Staffing": ["Partners", "Admissions", "Staff"],
+            "Staffing": ["Partners", "Admissions", "APIKeys", "Staff"],
             "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport", "Search"],
             "YearChange": [],
             "Uploads": [],

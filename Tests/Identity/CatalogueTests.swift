@@ -45,7 +45,7 @@ import Web
         texts += PasswordRefused.allCases.map(\.text)
         let search: SearchCatalogue = .shared
         texts += search.actions.map(\.title) + search.actions.compactMap(\.hint) + search.guides.map(\.title)
-        texts += NamedPaper.allCases.map(\.title)
+        texts += NamedPaper.allCases.map(\.title) + APIScope.allCases.map(\.title)
         texts += AuditAction.allCases.map(\.text) + AppointmentRefused.allCases.map(\.text) + DeletionRefused.allCases.map(\.text)
         texts += ConsentPurpose.allCases.map(\.text) + [ConsentState.open, .given, .outdated, .withdrawn].map(\.text)
         for record in PersonalRecord.all {
@@ -113,7 +113,7 @@ import Web
                 "arrivals", "staff", "meals",
                 "consents", "categories", "my-books", "my-account", "visitors", "roll-call", "early-leave", "fire", "month", "orders", "school", "periods",
                 "reports", "year-change",
-                "export", "leavers", "movement", "study",
+                "export", "leavers", "movement", "study", "api-keys",
             ])
         #expect(
             StaffSections.of([.classTeacher, .subjectTeacher]) == [
@@ -195,6 +195,7 @@ import Web
             "identity.transfer.changed.v1", "identity.consent.changed.v1", "identity.person.erased.v1",
             "identity.particulars.changed.v1", "identity.certificate.printed.v1", "identity.pupil-order.changed.v1",
             "identity.year-change.changed.v1", "identity.personal-file.changed.v1", "identity.listed-phone.changed.v1",
+            "identity.api-key.changed.v1",
         ])
     }
 }

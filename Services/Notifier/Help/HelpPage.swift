@@ -58,6 +58,7 @@ struct HelpPage: Page {
         let yearChange: Bool
         let archive: Bool
         let export: Bool
+        let apiKeys: Bool
         let department: Bool
         let caterer: Bool
         let catererStatements: Bool
@@ -92,6 +93,7 @@ struct HelpPage: Page {
             yearChange = menu.contains("year-change")
             archive = menu.contains("periods")
             export = menu.contains("export")
+            apiKeys = menu.contains("api-keys")
             department = menu.contains("department")
             caterer = menu.contains("caterer")
             catererStatements = menu.contains("caterer-statements")

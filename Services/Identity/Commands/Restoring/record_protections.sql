@@ -1,4 +1,4 @@
--- revision 1
+-- revision 2
 -- Triggers record Identity's protective acts, so that imports, jobs and a replica of the previous release record them too.
 -- IdentityService+Protections.swift declares how a restore applies each kind.
 
@@ -212,3 +212,32 @@ create or replace trigger protects after insert or delete or update of keyed_has
 create or replace trigger protects after update of hash on pin for each row execute function record_protection_of_sign_in();
 create or replace trigger protects after update of ended_at on terminal for each row when (old.ended_at is null and new.ended_at is not null)
     execute function record_protection_of_sign_in();
+
+create or replace function record_protection_of_keys() returns trigger language plpgsql set search_path from current as $$
+declare
+    admission text;
+    granted api_key_scope;
+begin
+    if tg_table_name = 'api_key' then
+        perform record_protection('api-key-ended', new.id::text, null, null, new.school_id, jsonb_build_object('key', new.id));
+        return null;
+    end if;
+    granted := coalesce(new, old);
+    admission := granted.key_id || ' ' || granted.school_id;
+    perform cancel_protection('api-key-ended', admission);
+    if tg_op = 'DELETE' then
+        perform record_protection('api-key-ended', admission, null, null, old.school_id, jsonb_build_object('key', old.key_id));
+    end if;
+    if new.granted_by is not null and not new.lapsed then
+        perform cancel_protection('api-scope-ended', admission || ' ' || new.scope);
+    elsif old.granted_by is not null and not old.lapsed then
+        perform record_protection('api-scope-ended', admission || ' ' || old.scope, null, null, old.school_id,
+            jsonb_build_object('key', old.key_id, 'scope', old.scope));
+    end if;
+    return null;
+end $$;
+
+create or replace trigger protects after update of revoked_at on api_key for each row when (old.revoked_at is null and new.revoked_at is not null)
+    execute function record_protection_of_keys();
+create or replace trigger protects after insert or delete or update of granted_by, lapsed on api_key_scope
+    for each row execute function record_protection_of_keys();

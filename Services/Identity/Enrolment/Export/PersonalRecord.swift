@@ -322,6 +322,9 @@ struct PersonalRecord: Sendable {
             table: "terminal", about: [], merely: ["registered_by"], title: "Terminals", columns: [],
             end: .kept("A terminal is the school's.")),
         PersonalRecord(
+            table: "api_key_scope", about: [], merely: ["granted_by"], title: "Keys for programs", columns: [],
+            end: .kept("A program's key is the school's, and what a person granted it ends with that person's role.")),
+        PersonalRecord(
             table: "list_upload", about: [], merely: ["uploaded_by"], title: "Lists that were loaded", columns: [],
             end: .kept("A list that somebody has loaded is deleted after a day.")),
         PersonalRecord(

@@ -8,7 +8,10 @@ import Postgres
 enum WhenChildrenAreLookedAt {
     static let hearing = Hearing(
         queue: "identity.looks", exchange: .commands, batch: 50,
-        [.batch(RecordLooks.self) { reports, transaction, _ in try record(reports.map(\.event), in: transaction) }])
+        [
+            .batch(RecordLooks.self) { reports, transaction, _ in try record(reports.map(\.event), in: transaction) },
+            .batch(RecordAPIKeyUse.self) { reports, tx, _ in try WhenAPIKeyIsUsed.record(reports.map(\.event), at: Date(), in: tx) },
+        ])
 
     static func record(_ reports: [RecordLooks], in transaction: borrowing Transaction) throws {
         let looks = reports.flatMap { report in report.looks.map { (service: report.service, look: $0) } }

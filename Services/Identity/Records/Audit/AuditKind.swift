@@ -2,6 +2,7 @@
 enum AuditKind: String, Sendable {
     case files
     case bankDetails = "bank-details"
+    case apiKeys = "api-keys"
     /// Only the director reads these lines: the curator and the operator may not know who eats free.
     case categories
 
@@ -9,6 +10,8 @@ enum AuditKind: String, Sendable {
         switch self {
         case .files: [.schoolExported, .fileTaken]
         case .bankDetails: [.bankDetailsChanged]
+        case .apiKeys:
+            [.apiKeyIssued, .apiKeyRevoked, .apiKeyAdmitted, .apiAdmissionEnded, .apiScopeGranted, .apiScopeWithdrawn, .apiKeyUsed]
         case .categories: [.categoryGiven, .categoryCorrected, .categoryTaken]
         }
     }

@@ -41,7 +41,9 @@ struct AuditLog: Sendable {
                 where id = any(array(select unnest(array[by_person_id, about_person_id]) from a))
             )
             select a.id, a.at, a.action, b.surname as by_surname, b.given_name as by_given, b.patronymic as by_patronymic, a.by_person_id,
-                   p.surname, p.given_name, p.patronymic, a.about_person_id, a.detail
+                   p.surname, p.given_name, p.patronymic, a.about_person_id,
+                   a.detail || jsonb_strip_nulls(jsonb_build_object(
+                       'requests', (select sum(u.requests)::text from api_key_use u where u.entry_id = a.id))) as detail
             from a left join named b on b.id = a.by_person_id left join named p on p.id = a.about_person_id
             order by a.at desc, a.id desc
             """

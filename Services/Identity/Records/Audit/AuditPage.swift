@@ -42,6 +42,7 @@ struct AuditPage: Page {
         name = .text("q", visit.tr("Name of who did it or whom it concerns"), value: filter.text, type: "search", most: 100)
         var kinds: [(kind: AuditKind?, title: String)] = [(nil, visit.tr("all entries")), (.files, visit.tr("downloaded files"))]
         kinds.append((.bankDetails, visit.tr("changes of bank details")))
+        kinds.append((.apiKeys, visit.tr("keys of programs and their use")))
         if isDirector { kinds.append((.categories, visit.tr("categories of free meals"))) }
         kind = .choice(
             "kind", visit.tr("What to show"), kinds.map { Field.Choice($0.kind?.rawValue ?? "all", $0.title, isChosen: $0.kind == filter.kind) })

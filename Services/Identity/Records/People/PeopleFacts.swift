@@ -27,7 +27,7 @@ enum PeopleFacts {
         try transaction.records(
             """
             select id, version, name, code, time_zone, modules, contacts, is_municipality, municipality_id, closed_on, ended,
-                gradebook_name, gradebook_address, is_caterer,
+                gradebook_name, gradebook_address, is_caterer, placements,
                 (select jsonb_agg(jsonb_build_object('catererID', a.caterer_id, 'first', a.first_day, 'last', a.last_day)
                     order by a.first_day, a.id) from caterer_admission a where a.school_id = school.id) as admissions,
                 coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording,
@@ -47,6 +47,9 @@ enum PeopleFacts {
             let gradebook: OutsideGradebook? = try row["gradebook_name", as: String?.self].map {
                 OutsideGradebook(name: $0, address: try row["gradebook_address"])
             }
+            let placements: [SchoolPlacement] =
+                try row["placements", as: JSON<[SchoolPlacement]>?.self]?.value
+                ?? SchoolPlacement.undated(row["municipality_id", as: UUID?.self])
             return try SchoolChanged(
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
@@ -54,7 +57,7 @@ enum PeopleFacts {
                 buildings: buildings.count > 1 ? buildings : nil, code: row["code"], closedOn: row["closed_on"],
                 formerNames: former.isEmpty ? nil : former, outsideGradebook: gradebook,
                 isCaterer: row["is_caterer", as: Bool.self] ? true : nil,
-                admissions: row["admissions", as: JSON<[CatererAdmission]>?.self]?.value, ended: row["ended"])
+                admissions: row["admissions", as: JSON<[CatererAdmission]>?.self]?.value, placements: placements, ended: row["ended"])
         }
     }
 
@@ -227,6 +230,7 @@ struct TouchedPeople {
         if !rights.isEmpty {
             let merged = try GuardianshipEnds.touchMerged(into: Array(rights), in: transaction)
             let facts = try PeopleFacts.rights(.ids(Array(rights) + merged), in: transaction)
+            try APIKeyFacts.endScopes(with: facts, to: outbox, in: transaction)
             try outbox.publish(facts, in: transaction)
             try Directory.apply(told(facts), in: transaction)
             try ParticularsFacts.reconcile(guardians: Array(rights), in: transaction, outbox)
