@@ -185,6 +185,19 @@ def test_a_new_machine_gets_the_keys_and_dumps_of_the_school_and_not_those_of_an
         here.rebuild()
 
 
+def test_later_keys_of_the_same_installation_are_taken_in_spite_of_empty_dumps(here: Whole) -> None:
+    here.save_keys(3)
+    for service in SERVICES:
+        here.put_on_remote(service, 2, "school")
+    here.put_on_remote("identity", 1, "")
+    write_file(here.configs / "pgbackrest.conf", "the archive's passphrase")
+    here.save_keys()
+    here.lose()
+    with pytest.raises(Failed, match="the keys and the dumps are back"):
+        here.rebuild()
+    assert (here.configs / "pgbackrest.conf").exists()
+
+
 def test_only_the_operator_passes_over_an_unreadable_backup(here: Whole) -> None:
     here.save_keys()
     older, newest = (here.put_on_remote("identity", days_ago, "school") for days_ago in (1, 0))

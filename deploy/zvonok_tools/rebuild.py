@@ -77,6 +77,10 @@ def fetch_dump(remote: RemoteFolder, service: str, options: argparse.Namespace) 
     raise Failed(f"{remote.address} has no readable backup with a school")
 
 
+def sealing_key(installation: Installation, saved: SavedKeys) -> str | None:
+    return saved.settings(installation, "identity").get("secrets.key")
+
+
 def fetch_backups(installation: Installation, options: argparse.Namespace, scratch: Path) -> SavedKeys:
     """Brings the dumps into the folder of backups, and returns the keys that belong to them."""
     keys = RemoteFolder.of(installation, options.remote, scratch / saved_keys.FOLDER)
@@ -84,8 +88,11 @@ def fetch_backups(installation: Installation, options: argparse.Namespace, scrat
     refuse_machine_in_use(installation, saved)
     fetched = [fetch_dump(RemoteFolder.of(installation, options.remote, installation.backups / name), name, options) for name in SERVICES]
     if any(follows_empty for _, follows_empty in fetched):
-        # A machine that was set up anew has sent the empty dumps, and keys of its own with them.
-        saved = fetch_keys(keys, options, not_after=max(stamp_of(dump) for dump, _ in fetched))
+        # A machine that was set up anew has sent the empty dumps, and perhaps keys of its own with them. If it had the school's key,
+        # its files are the ones to take, because they may name a WAL archive with later data.
+        of_dumps = fetch_keys(keys, options, not_after=max(stamp_of(dump) for dump, _ in fetched))
+        if sealing_key(installation, saved) != sealing_key(installation, of_dumps):
+            return of_dumps
     return saved
 
 
