@@ -32,14 +32,21 @@ extension Directory {
         guard !states.isEmpty else { return }
         let events = states.map(\.event)
         let closedAt: [Date?] = events.map { event in event.closedOn.map { (SchoolZone(event.timeZone) ?? .moscow).start(of: $0) } }
+        let dated: [JSON<[SchoolPlacement]>] = events.map { event in
+            JSON(event.placements == SchoolPlacement.undated(event.municipalityID) ? [] : event.placements ?? [])
+        }
+        // An event that states no placements leaves the stored ones, unless it names another municipality.
         try tx.execute(
             """
             insert into directory_school as t (
                 id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code,
-                closed_on, closed_at, former_names, outside_gradebook, is_caterer, admissions)
+                closed_on, closed_at, former_names, outside_gradebook, is_caterer, admissions, placements)
             select id, name, time_zone, array(select jsonb_array_elements_text(modules)), contacts, ended, epoch,
                 version, told_at, is_municipality, municipality_id, nullif(buildings, '[]'), code, closed_on, closed_at, nullif(former_names, '[]'),
-                outside_gradebook -> 0, is_caterer, nullif(admissions, '[]')
+                outside_gradebook -> 0, is_caterer, nullif(admissions, '[]'),
+                case when states_placements then nullif(placements, '[]') else (
+                    select known.placements from directory_school known
+                    where known.id = s.id and known.municipality_id is not distinct from s.municipality_id) end
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
                 \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
@@ -48,10 +55,10 @@ extension Directory {
                 \(events.map { JSON($0.buildings ?? []) }), \(events.map(\.code)), \(events.map(\.closedOn)),
                 \(closedAt), \(events.map { JSON($0.formerNames ?? []) }),
                 \(events.map { JSON($0.outsideGradebook.map { [$0] } ?? []) }), \(events.map { $0.isCaterer ?? false }),
-                \(events.map { JSON($0.admissions ?? []) })
+                \(events.map { JSON($0.admissions ?? []) }), \(dated), \(events.map { $0.placements != nil })
             ) as s (
                 id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings, code,
-                closed_on, closed_at, former_names, outside_gradebook, is_caterer, admissions)
+                closed_on, closed_at, former_names, outside_gradebook, is_caterer, admissions, placements, states_placements)
             on conflict (id) do update set
                 name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules, code = coalesce(excluded.code, t.code),
                 is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id, buildings = excluded.buildings,
@@ -61,7 +68,7 @@ extension Directory {
                     then t.zone_changed_at else clock_timestamp() end,
                 closed_on = excluded.closed_on, closed_at = excluded.closed_at, former_names = excluded.former_names,
                 outside_gradebook = excluded.outside_gradebook, is_caterer = excluded.is_caterer, admissions = excluded.admissions,
-                contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
+                placements = excluded.placements, contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
             where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             """)

@@ -52,7 +52,7 @@ public struct SchoolRecord: Sendable, Hashable {
     public let contacts: [SchoolContact]
     /// A municipality has staff, but no classes, pupils or modules.
     public internal(set) var isMunicipality = false
-    /// The municipality in which a school or an organisation lies.
+    /// The municipality in which a school or an organisation lies today.
     public internal(set) var municipalityID: UUID?
     /// The buildings, with the main one first; empty for a school with one building.
     public internal(set) var buildings: [SchoolBuilding] = []
@@ -63,12 +63,19 @@ public struct SchoolRecord: Sendable, Hashable {
     /// A caterer has staff, but no classes, pupils or modules.
     public internal(set) var isCaterer: Bool = false
     public internal(set) var admissions: [CatererAdmission] = []
+    /// The past, present and future municipalities, the earliest first.
+    public internal(set) var placements: [SchoolPlacement] = []
 
     /// Whether it is a municipality or a caterer, and so no school.
     public var isPartner: Bool { isMunicipality || isCaterer }
 
     /// Whether a caterer's office may see the school's portions and complaints of a day (CT-6).
     public func admits(caterer: UUID, on day: Day) -> Bool { admissions.contains { $0.catererID == caterer && $0.holds(on: day) } }
+
+    /// Returns the municipality whose figures include the school's day.
+    public func municipality(on day: Day) -> UUID? { placements.municipality(on: day) }
+
+    public func isOpen(inMunicipality id: UUID, on day: Day) -> Bool { municipality(on: day) == id && !isClosed(on: day) }
 
     public func isClosed(on day: Day) -> Bool { closedOn.map { $0 <= day } ?? false }
 

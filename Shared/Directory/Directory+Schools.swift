@@ -57,18 +57,20 @@ extension Directory {
         try tx.records(
             """
             select id, name, time_zone, modules, contacts, is_municipality, municipality_id, buildings, closed_on, outside_gradebook,
-                is_caterer, admissions, ended
+                is_caterer, admissions, placements, ended
             from directory_school where \(condition) order by name, id
             """
         ) { row in
             let id = try row["id", as: UUID.self]
             if let known = recalled.schools[id] { return known.record }
+            let dated: [SchoolPlacement]? = try row["placements", as: JSON<[SchoolPlacement]>?.self]?.value
             let record = try SchoolRecord(
                 id: id, name: row["name"], zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow, modules: row["modules"],
                 contacts: row["contacts", as: JSON<[SchoolContact]>.self].value, isMunicipality: row["is_municipality"],
                 municipalityID: row["municipality_id"], buildings: row["buildings", as: JSON<[SchoolBuilding]>?.self]?.value ?? [],
                 closedOn: row["closed_on"], outsideGradebook: row["outside_gradebook", as: JSON<OutsideGradebook>?.self]?.value,
-                isCaterer: row["is_caterer"], admissions: row["admissions", as: JSON<[CatererAdmission]>?.self]?.value ?? [])
+                isCaterer: row["is_caterer"], admissions: row["admissions", as: JSON<[CatererAdmission]>?.self]?.value ?? [],
+                placements: dated ?? SchoolPlacement.undated(row["municipality_id", as: UUID?.self]))
             recalled.schools.note((record, try row["ended"]), for: id)
             recalled.zones[id] = record.zone
             return record
@@ -122,7 +124,7 @@ extension Directory {
         "(\(school) = any(array(select id from directory_school where closed_at <= \(moment))))"
     }
 
-    /// The schools and organisations that lie in a municipality, by name.
+    /// The schools and organisations that lie in a municipality today, by name.
     public static func schools(ofMunicipality id: UUID, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         try schools(where: "municipality_id = \(id) and not ended", tx.memory(Recalled.self), in: tx)
     }
@@ -131,6 +133,16 @@ extension Directory {
     public static func schools(ofCaterer id: UUID, in tx: borrowing Transaction) throws -> [SchoolRecord] {
         let named: SQL = "jsonb_build_array(jsonb_build_object('catererID', \(id)::uuid))"
         return try schools(where: "admissions is not null and admissions @> \(named) and not ended", tx.memory(Recalled.self), in: tx)
+    }
+
+    /// Returns the SQL condition that a school has an admission of a caterer: a past, present or future one.
+    public static func hasAdmitted(caterer: SQL, at school: SQL) -> SQL {
+        """
+        exists (
+            select from directory_school admitting
+            where admitting.id = \(school) and admitting.admissions @> jsonb_build_array(jsonb_build_object('catererID', \(caterer)))
+            offset 0)
+        """
     }
 
     /// The time zones in which there are schools.

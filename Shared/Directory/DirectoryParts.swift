@@ -21,19 +21,23 @@ public enum DirectoryParts {
     ///   - queue: `canteen.directory`.
     ///   - names: Whether the names of people are heard and stored, a school's contact persons included; Ledger says no.
     ///   - groups: Whether Journal's groups are heard: where it matters who learns and teaches together.
+    ///   - schoolsChanged: What the service does in the same transaction for the schools that Identity has published again.
     ///   - placed: What the service does in the same transaction, so that nothing of its own is behind the places of pupils.
     ///   - daysChanged: What the service does in the same transaction for the schools whose school days have changed.
     ///   - rightsChanged: What the service does in the same transaction for the people whose roles or children have changed.
     public static func hearing(
         queue: String, names: Bool = true, groups: Bool = false,
+        schoolsChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         placed: @escaping @Sendable (Placed, borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         daysChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         afterBatch: (@Sendable (Database) async -> Void)? = nil
     ) -> Hearing {
         var subscriptions: [Subscription] = [
-            state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) }
-                .needing(revision: 5),
+            state(SchoolChanged.self, table: "directory_school") { told, tx, outbox in
+                try Directory.apply(told, names: names, in: tx)
+                try schoolsChanged(told.map(\.event.schoolID), tx, outbox)
+            }.needing(revision: 6),
             state(SchoolDaysChanged.self, table: "directory_school_days") { told, tx, outbox in
                 try daysChanged(try Directory.apply(told, in: tx), tx, outbox)
             }.needing(revision: 2),
@@ -47,6 +51,7 @@ public enum DirectoryParts {
             }.needing(revision: 3),
             rights(then: rightsChanged).needing(revision: 5),
             state(SigningKeyChanged.self, table: "directory_signing_key") { told, tx, _ in try Directory.apply(told, in: tx) },
+            state(APIKeyChanged.self, table: "directory_api_key") { told, tx, _ in try Directory.apply(told, in: tx) },
             .batch(SessionEnded.self, neverSkip: true) { received, tx, _ in
                 try Directory.apply(ended: received.map(\.event), in: tx)
             },

@@ -96,7 +96,7 @@ public struct SchoolChanged: VersionedEvent {
     public let contacts: [SchoolContact]
     /// True for a municipality, which has staff but no classes, pupils or modules; nil in messages from before it was said.
     public let isMunicipality: Bool?
-    /// The municipality that keeps the certificates of this school's pupils; nil where the school keeps them itself.
+    /// The school's present municipality, which keeps the certificates of its pupils; nil where the school keeps them itself.
     public let municipalityID: UUID?
     /// The head of the school's official papers; nil from an older publisher.
     public let letterhead: SchoolLetterhead?
@@ -112,6 +112,8 @@ public struct SchoolChanged: VersionedEvent {
     public let isCaterer: Bool?
     /// The past, present and future admissions of caterers to the school; nil for none.
     public let admissions: [CatererAdmission]?
+    /// The school's past, present and future municipalities, the earliest first; nil from an older publisher.
+    public let placements: [SchoolPlacement]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
@@ -119,8 +121,10 @@ public struct SchoolChanged: VersionedEvent {
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
         contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
         buildings: [SchoolBuilding]? = nil, code: String? = nil, closedOn: Day? = nil, formerNames: [FormerSchoolName]? = nil,
-        outsideGradebook: OutsideGradebook? = nil, isCaterer: Bool? = nil, admissions: [CatererAdmission]? = nil, ended: Bool = false
+        outsideGradebook: OutsideGradebook? = nil, isCaterer: Bool? = nil, admissions: [CatererAdmission]? = nil,
+        placements: [SchoolPlacement]? = nil, ended: Bool = false
     ) {
+        self.placements = placements
         self.isCaterer = isCaterer
         self.admissions = admissions
         self.outsideGradebook = outsideGradebook
@@ -154,7 +158,8 @@ public struct SchoolChanged: VersionedEvent {
                 SchoolBuilding(id: Example.building, name: "Начальная школа", classIDs: [Example.otherClass]),
             ], code: "g7", closedOn: Example.day, formerNames: [FormerSchoolName(name: "Школа № 7", until: Example.moment)],
             outsideGradebook: OutsideGradebook(name: "Моя школа", address: "https://myschool.example/"), isCaterer: false,
-            admissions: [CatererAdmission(catererID: Example.caterer, first: Example.day, last: Example.lastDay)], ended: false)
+            admissions: [CatererAdmission(catererID: Example.caterer, first: Example.day, last: Example.lastDay)],
+            placements: [SchoolPlacement(municipalityID: Example.municipality, first: Example.day, last: Example.lastDay)], ended: false)
     }
 }
 

@@ -87,4 +87,27 @@ import Testing
         await #expect(throws: SchoolChoice.Refusal.self) { try await database.read { try SchoolChoice(in: $0).school("Район") } }
         try await expectEqual(database.read { try Directory.school(town, in: $0)?.isMunicipality }, true)
     }
+
+    @Test("an event that states no placements keeps the stored ones, unless it names another municipality") func placements() async throws {
+        let towns: [UUID] = [.v7(), .v7()]
+        let school: UUID = .v7()
+        let day: Day = Day(daysSince1970: 20_000)
+        let dated: [SchoolPlacement] = [
+            SchoolPlacement(municipalityID: towns[0], last: day - 1), SchoolPlacement(municipalityID: towns[1], first: day),
+        ]
+        /// Returns the number of the first town's schools on the eve of the move and on its day.
+        func tell(_ version: Int64, in town: UUID, _ placements: [SchoolPlacement]?) async throws -> [Int] {
+            let event: SchoolChanged = SchoolChanged(
+                schoolID: school, version: version, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                municipalityID: town, placements: placements)
+            return try await database.transaction { tx in
+                try Directory.apply([Told(event)], in: tx)
+                try Directory.apply([Told(ClassChanged(classID: school, schoolID: school, version: 1, grade: 5, letter: "А"))], in: tx)
+                return try [day - 1, day].map { try Directory.teachingSchools(ofMunicipality: towns[0], during: $0...$0, in: tx).count }
+            }
+        }
+        try await expectEqual(tell(1, in: towns[1], dated), [1, 0])
+        try await expectEqual(tell(2, in: towns[1], nil), [1, 0])
+        try await expectEqual(tell(3, in: towns[0], nil), [1, 1])
+    }
 }

@@ -17,7 +17,7 @@ import Testing
 @Suite("Every state that a consumer needs can be had from its owner, with its new fields") struct RevisionTests {
     /// For each revised state, a field that a copy stored by an older version may lack.
     private static let newFields: [String: String] = [
-        SchoolChanged.name: "code", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
+        SchoolChanged.name: "placements", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
         RightsChanged.name: "pickupRestrictions", ContactChanged.name: "phone", AccountChanged.name: "held",
         BankDetailsChanged.name: "kbk", CompensationChanged.name: "owed",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "files", MarkChanged.name: "shown",

@@ -13,6 +13,12 @@ select put('class', 'id', own(2)::text, 'grade', '5', 'letter', 'Б');
 select put('transfer', 'from_class_id', own()::text, 'to_class_id', own(2)::text,
     'accepted_from', '2026-11-27', 'accepted_by', own(2)::text, 'accepted_at', '2026-11-20');
 
+-- round DuePlacements fails in school
+-- served: municipality_id is null and version = 2 from school where id = own()
+select put('school', 'id', own(3)::text, 'code', own(3)::text, 'is_municipality', 'true');
+update school set version = 1, municipality_id = own(3),
+    placements = jsonb_build_array(jsonb_build_object('municipalityID', own(3), 'last', '2020-01-15')) where id = own();
+
 -- round DueYearChanges fails in year_change
 -- served: times_applied = 1 from year_change where school_id = own()
 select put('year_change', 'id', derived('change of year 2025'),

@@ -133,7 +133,8 @@ struct ReapplyEndedRights: Sendable {
             from \(later("caterer_admission")) where \(isMeant)
             """,
         ])
-        try changeSchool("", in: tx)
+        let changed: [UUID] = try tx.rows("update school set version = version + 1 where id = \(act.schoolID) returning id", as: UUID.self)
+        try TouchedPeople(schools: Set(changed)).publish(to: outbox, in: tx)
     }
 
     func closeSchool(in tx: borrowing Transaction) throws {
@@ -144,14 +145,10 @@ struct ReapplyEndedRights: Sendable {
     }
 
     func leaveMunicipality(in tx: borrowing Transaction) throws {
-        try changeSchool("municipality_id = nullif(municipality_id, split_part(\(act.subject), ' ', 2)::uuid),", in: tx)
-    }
-
-    /// - Parameter assignments: each ends with a comma.
-    private func changeSchool(_ assignments: SQL, in tx: borrowing Transaction) throws {
-        let changed: [UUID] = try tx.rows(
-            "update school set \(assignments) version = version + 1 where id = \(act.schoolID) returning id", as: UUID.self)
-        try TouchedPeople(schools: Set(changed)).publish(to: outbox, in: tx)
+        guard let left: UUID = act.subject.split(separator: " ").last.flatMap({ UUID(uuidString: String($0)) }) else { return }
+        for school in try SchoolPlacements.of(schoolsWhere: "id = \(act.schoolID)", locking: true, in: tx) {
+            try school.save(school.leaving(left, on: school.zone.day(of: act.at)), at: act.at, in: tx, outbox)
+        }
     }
 
     /// Returns the act's details as the row `later` of a table.

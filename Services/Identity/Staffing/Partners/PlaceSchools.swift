@@ -1,8 +1,10 @@
+import Events
 import Foundation
+import Kernel
 import Messaging
 import Postgres
 
-/// Puts schools and organisations into a municipality, whose certificates their pupils have from then on, or takes them out (CE-1).
+/// Puts schools and organisations into a municipality, which counts their days and keeps their certificates, or takes them out (CE-1).
 ///
 /// Only the operator at the command line does it: no page lets a school join somebody's money.
 struct PlaceSchools: Sendable {
@@ -10,6 +12,8 @@ struct PlaceSchools: Sendable {
     let schools: [String]
     /// The municipality's code; nil removes the schools from their municipality.
     let municipality: String?
+    /// The first day. Without it, a school's first placement covers all earlier days, and a later one holds from the school's today.
+    var from: Day?
     let now: Date
 
     enum Refused: Error, Equatable, CustomStringConvertible {
@@ -24,7 +28,7 @@ struct PlaceSchools: Sendable {
         }
     }
 
-    /// Moves the schools; one that is already in place is left unchanged.
+    /// Places the schools, which replaces whatever was entered for the first day and later ones.
     ///
     /// - Throws: ``Refused``, before anything is changed.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
@@ -36,14 +40,11 @@ struct PlaceSchools: Sendable {
         }
         let known = try RosterKnown.schools(in: transaction)
         if let unknown = schools.first(where: { known[$0] == nil }) { throw Refused.noSchool(unknown) }
-        let moved = try transaction.rows(
-            """
-            update school set municipality_id = \(place), version = version + 1
-            where code = any(\(schools)) and municipality_id is distinct from \(place) returning id
-            """, as: UUID.self)
-        for school in moved {
-            try Audit.note(place == nil ? .municipalityLeft : .municipalityJoined, by: nil, school: school, at: now, in: transaction)
+        for school in try SchoolPlacements.of(schoolsWhere: "code = any(\(schools))", locking: true, in: transaction) {
+            let placements: [SchoolPlacement] =
+                school.all.isEmpty && from == nil
+                ? SchoolPlacement.undated(place) : school.placing(in: place, from: from ?? school.zone.day(of: now))
+            try school.save(placements, at: now, in: transaction, outbox)
         }
-        try TouchedPeople(schools: Set(moved)).publish(to: outbox, in: transaction)
     }
 }

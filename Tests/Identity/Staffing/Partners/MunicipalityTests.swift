@@ -4,6 +4,7 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -22,8 +23,8 @@ import Testing
         return (id, head)
     }
 
-    private func place(_ codes: [String], in municipality: String?) async throws {
-        let command = PlaceSchools(schools: codes, municipality: municipality, now: Date())
+    private func place(_ codes: [String], in municipality: String?, from: Day? = nil) async throws {
+        let command = PlaceSchools(schools: codes, municipality: municipality, from: from, now: Date())
         let outbox = school.outbox
         try await school.database.transaction { try command.run(in: $0, outbox) }
     }
@@ -34,6 +35,46 @@ import Testing
 
     private func number(of person: UUID) async throws -> String {
         try await value { try $0.first("select roster_number from person where id = \(person)", as: String.self) }
+    }
+
+    @Test("CT-3: a first placement covers all earlier days, a later one begins on its day, and nobody has to act on that day")
+    func dates() async throws {
+        try await school.open()
+        let river: UUID = try await found().id
+        let lake: UUID = try await found("lake").id
+        let today: Day = SchoolZone.moscow.day(of: Date())
+        func record() async throws -> SchoolRecord { try await value { try Directory.schools(in: $0).first } }
+        func towns() async throws -> [UUID?] {
+            let known: SchoolRecord = try await record()
+            return [-900, -3, 0, 4, 5].map { known.municipality(on: today + $0) }
+        }
+        try await place(["demo"], in: "river")
+        try await place(["demo"], in: "lake", from: today + 5)
+        try await expectEqual(towns(), [river, river, river, river, lake])
+        try await expectEqual(
+            school.database.read { try PlaceSchoolCommand.places(of: ["demo"], in: $0) },
+            ["Школа «Набережная» (demo): Речной район (river) to \((today + 4).iso); Речной район (lake) from \((today + 5).iso)"])
+        let job: DuePlacements = DuePlacements(context: JobContext(school.database, school.outbox))
+        for (days, moved, present) in [(4, 0, river), (5, 1, lake), (5, 0, lake)] {
+            try await expectEqual(job.round(at: SchoolZone.moscow.start(of: today + days) + 43_200), moved)
+            try await expectEqual(record().registerID, present)
+        }
+        try await place(["demo"], in: "lake", from: today - 3)
+        try await expectEqual(towns(), [river, lake, lake, lake, lake])
+        try await place(["demo"], in: nil, from: today + 5)
+        try await expectEqual(towns(), [river, lake, lake, lake, nil])
+        try await place(["demo"], in: "river", from: today - 3)
+        try await expectEqual(record().placements, SchoolPlacement.undated(river))
+    }
+
+    @Test("CT-3: a departure that is applied again after a restore keeps the earlier days and a later placement") func leaving() {
+        let towns: [UUID] = [.v7(), .v7()]
+        let day: Day = Day(daysSince1970: 20_000)
+        let later: SchoolPlacement = SchoolPlacement(municipalityID: towns[1], first: day + 10)
+        let all: [SchoolPlacement] = [SchoolPlacement(municipalityID: towns[0], last: day + 9), later]
+        let placements: SchoolPlacements = SchoolPlacements(school: .v7(), zone: .moscow, present: towns[0], all: all)
+        expectEqual(placements.leaving(towns[0], on: day), [SchoolPlacement(municipalityID: towns[0], last: day - 1), later])
+        expectEqual(placements.leaving(towns[0], on: day + 10), all)
     }
 
     @Test("CE-1: the operator puts a school in and takes it out; lists and commands of schools do not see the municipality")
