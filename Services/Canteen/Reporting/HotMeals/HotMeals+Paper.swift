@@ -15,7 +15,7 @@ extension HotMeals {
             guard let organisation = try Directory.school(id, in: tx), organisation.isMunicipality == (parameter == "municipality") else {
                 throw Problem.notFound
             }
-            return try HotMeals(of: organisation, month: month, in: tx)
+            return try HotMeals(of: organisation, month: month, today: visit.today, in: tx)
         }
     }
 

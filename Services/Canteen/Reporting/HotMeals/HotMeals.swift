@@ -53,10 +53,14 @@ struct HotMeals: Sendable {
 
 extension HotMeals {
     /// Reads all schools by the same number of statements, however many there are (CT-8).
-    init(of organisation: SchoolRecord, month: Month, in tx: borrowing Transaction) throws {
+    ///
+    /// A municipality has the schools of the month's last day, or of today while the month runs.
+    init(of organisation: SchoolRecord, month: Month, today: Day, in tx: borrowing Transaction) throws {
+        let day: Day = min(month.last, today)
         let records: [SchoolRecord] =
             organisation.isMunicipality
-            ? try Directory.teachingSchools(ofMunicipality: organisation.id, on: month.first, in: tx) : [organisation]
+            ? try Directory.teachingSchools(ofMunicipality: organisation.id, during: day...day, in: tx)
+                .filter { !$0.isClosed(on: month.first) } : [organisation]
         let selling: [UUID] = try tx.rows(
             """
             select s.id from unnest(\(records.map(\.id))::uuid[]) s (id)

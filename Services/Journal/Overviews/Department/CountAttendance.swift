@@ -1,10 +1,11 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
 import Service
 
-/// Stores the attendance of each school that lies in a municipality, so that the department's page only has to read it (CT-8).
+/// Stores the attendance of each school that has, will have or has just left a municipality, for the department's page (CT-8).
 package struct CountAttendance: ScheduledJob {
     package static let name: String = "attendance of schools"
     package let context: JobContext
@@ -14,7 +15,7 @@ package struct CountAttendance: ScheduledJob {
     static let idlePause: TimeInterval = 3600
     /// How many past days are counted again once a day. The passages of earlier days are no longer stored.
     private static let recountedDays: Int = WhenSomebodyPasses.kept - 1
-    private static let keptDays: Int = 60
+    static let keptDays: Int = 60
     private static let busyMinutes: Range<Int> = 6 * 60..<21 * 60
 
     package init(context: JobContext) { self.context = context }
@@ -23,7 +24,10 @@ package struct CountAttendance: ScheduledJob {
     @discardableResult
     package func round(at now: Date) async throws -> Int {
         let schools: [SchoolRecord] = try await database.read { tx in
-            try Directory.openSchools(at: now, in: tx).filter { $0.municipalityID != nil }
+            try Directory.openSchools(at: now, in: tx).filter { school in
+                let earliest: Day = school.zone.day(of: now) - Self.recountedDays
+                return school.placements.contains { earliest <= $0.last ?? earliest }
+            }
         }
         return try await Round.shareSchools(schools, id: \.id, in: database) { school in try await count(school, at: now) }
     }

@@ -20,7 +20,10 @@ struct TownAttendance: Sendable {
     private static let shownDays: Int = 28
 
     let municipality: SchoolRecord
+    /// The schools that are the municipality's and open today.
     let schools: [SchoolRecord]
+    /// The schools that were the municipality's on any of the shown days.
+    private let recentSchools: [SchoolRecord]
     private let now: Date
     private let rows: [UUID: [Day: StoredAttendance]]
 
@@ -29,8 +32,11 @@ struct TownAttendance: Sendable {
         guard let record = try Directory.school(id, in: tx), record.isMunicipality else { throw Problem.notFound }
         municipality = record
         now = visit.now
-        schools = try Directory.teachingSchools(ofMunicipality: id, at: visit.now, in: tx)
-        let stored: [StoredAttendance] = try StoredAttendance.all(of: schools.map(\.id), from: visit.today - Self.shownDays, in: tx)
+        // A school's own zone may already have the next day.
+        let shown: ClosedRange<Day> = (visit.today - Self.shownDays)...(visit.today + 1)
+        recentSchools = try Directory.teachingSchools(ofMunicipality: id, during: shown, in: tx)
+        schools = recentSchools.filter { $0.isOpen(inMunicipality: id, on: $0.zone.day(of: visit.now)) }
+        let stored: [StoredAttendance] = try StoredAttendance.all(of: recentSchools.map(\.id), from: shown.lowerBound, in: tx)
         rows = stored.reduce(into: [:]) { $0[$1.school, default: [:]][$1.day] = $1 }
     }
 
@@ -39,10 +45,11 @@ struct TownAttendance: Sendable {
 
     var total: AttendanceSum { AttendanceSum(schools.map { today(at: $0)?.count }) }
 
-    /// The days of the last weeks on which any school is known to have learnt, the earliest first.
+    /// The days of the last weeks on which any school is known to have learnt, the earliest first. Each has the schools of its own day.
     var days: [TownDay] {
         let last: Day = municipality.zone.day(of: now)
         return (0..<Self.shownDays).reversed().compactMap { back in
+            let schools: [SchoolRecord] = recentSchools.filter { $0.isOpen(inMunicipality: municipality.id, on: last - back) }
             let counts: [AttendanceCount?] = schools.map { rows[$0.id]?[last - back]?.count }
             guard counts.contains(where: { ($0?.pupils ?? 0) > 0 }) else { return nil }
             let lacking: [String] = zip(schools, counts).filter { $1?.isAttendanceKnown != true }.map(\.0.name)

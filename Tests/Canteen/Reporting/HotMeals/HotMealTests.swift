@@ -68,7 +68,7 @@ import Testing
     /// Returns the form's columns 3 to 7 for the school's October.
     private func columns(_ grades: HotMeals.Grades) async throws -> [Int] {
         let meals: HotMeals? = try await canteen.database.read { tx in
-            try Directory.school(canteen.school, in: tx).map { try HotMeals(of: $0, month: october, in: tx) }
+            try Directory.school(canteen.school, in: tx).map { try HotMeals(of: $0, month: october, today: october.last, in: tx) }
         }
         return try #require(meals).counts(of: grades).columns
     }
@@ -117,6 +117,21 @@ import Testing
         for (lastDay, fed) in [(october.last, 1), (october.last - 1, 0)] {
             try await canteen.database.execute("update directory_stay set until_on = \(lastDay) where person_id = \(canteen.masha)")
             try await expectEqual(columns(.primary), [fed, 0, 0, fed, 0])
+        }
+    }
+
+    @Test("CT-4: a month belongs to the municipality that had the school on its last day") func moved() async throws {
+        try await canteen.open()
+        try await join(canteen.school, "Гимназия")
+        let gone: SchoolChanged = SchoolChanged(
+            schoolID: canteen.school, version: 10, name: "Гимназия", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            placements: [SchoolPlacement(municipalityID: town, last: october.last)])
+        try await canteen.database.transaction { try Directory.apply([Told(gone)], in: $0) }
+        for (month, schools) in [(october, 1), (october.next, 0)] {
+            let meals: HotMeals? = try await canteen.database.read { tx in
+                try Directory.school(town, in: tx).map { try HotMeals(of: $0, month: month, today: canteen.today, in: tx) }
+            }
+            expectEqual(meals?.schools.count, schools)
         }
     }
 

@@ -110,6 +110,26 @@ struct DepartmentTests: ClassChangeSuite {
         }
     }
 
+    @Test("CT-2: a school that has moved or closed today stays in yesterday's figures", arguments: [true, false])
+    func yesterday(isClosed: Bool) async throws {
+        try await openTown()
+        let moved: [SchoolPlacement] = [SchoolPlacement(municipalityID: town, last: School.today - 1)]
+        let gone: SchoolChanged = SchoolChanged(
+            schoolID: lyceum, version: 3, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            municipalityID: isClosed ? town : nil, closedOn: isClosed ? School.today : nil, placements: isClosed ? nil : moved)
+        try await school.database.transaction { [self] tx in
+            try Directory.apply([Told(gone)], in: tx)
+            for (place, pupils, present) in [(school.school, 200, 200), (lyceum, 100, 0)] {
+                let count: AttendanceCount = AttendanceCount(pupils: pupils, expected: pupils, recorded: pupils, present: present)
+                try StoredAttendance(school: place, day: School.today - 1, count: count, countedAt: School.noon).save(in: tx)
+            }
+        }
+        try await school.serve { [self] client in
+            let page: String = try await School.opened(address, by: school.reader(school.stranger, client))
+            expect(page.contains("66,7") && !page.contains("Лицей"))
+        }
+    }
+
     @Test("CT-2: a note makes the day known to neither the head nor the officer, unless everybody has one") func notes() async throws {
         try await openTown()
         try await school.serve { [self] client in
