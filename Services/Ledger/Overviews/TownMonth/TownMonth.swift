@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The sum of the reports on free meals of a municipality's schools (CT-3).
+/// The sum of the reports on free meals of a municipality's schools, over one month or several (CT-3).
 struct TownMonth: Sendable {
     typealias Figures = BudgetReport.Figures
 
@@ -12,8 +12,8 @@ struct TownMonth: Sendable {
     struct Subject: Sendable, Hashable {
         /// A title that the municipality has entered; nil for the schools' own categories, whose titles may name a child (CT-1).
         let title: String?
-        /// Nil until the event of a new category has arrived.
-        let budget: MealBudget?
+        /// The paying budget.
+        let budget: MealBudget
         let grades: BudgetReport.Grades
     }
 
@@ -26,182 +26,171 @@ struct TownMonth: Sendable {
     struct School: Sendable {
         enum State: String, Sendable {
             case closed, open
-            /// The books have no meal of the month, so the school may have fed its pupils without Zvonok.
+            /// The books have no meal of these months, so the school may have fed its pupils without Zvonok.
             case unknown
         }
 
         let id: UUID
         let name: String
         let state: State
+        /// The days of these months on which it is the municipality's. A former school that only corrects earlier days has none.
+        let days: [ClosedRange<Day>]
         let lines: [Line]
-        /// The total of the month's own days, in which a child of two categories is one child.
+        /// The total of the months' own days, in which a child of two categories is one child.
         let own: Figures
-        /// The first days of the closed months that this month corrects.
-        let correctedMonths: Set<Day>
-        /// Whether the accountant has yet to decide about meals of this month or an earlier one.
+        let shares: BudgetShares
+        /// The closed months that these months correct.
+        let correctedMonths: Set<Month>
+        /// Whether the accountant has yet to decide about meals of these months or earlier ones.
         let awaitsRecount: Bool
     }
 
     let id: UUID
     let name: String
-    let month: Month
+    let months: ClosedRange<Month>
     let schools: [School]
+    /// The rows of all schools together, in which a child counts once wherever he ate.
+    let lines: [Line]
+    /// The total of the months' own days; nil if no school has data.
+    let own: Figures?
+    /// The part of `shares` that corrects closed months.
+    let correctedShares: BudgetShares
 
-    var lines: [Line] { schools.flatMap(\.lines) }
-    /// The total of the month's own days; nil if no school has data.
-    var own: Figures? { schools.contains { $0.state != .unknown } ? Figures(adding: schools.map(\.own)) : nil }
+    /// What each budget finances, corrections included.
+    var shares: BudgetShares { schools.map(\.shares).reduce(BudgetShares(), +) }
+    /// The figure «Total with corrections», of which every other figure is a part.
+    var whole: TownFigure { TownFigure(town: id, months: months) }
 
-    /// The budgets that have rows, in their usual order. Nil stands for categories that Ledger does not know yet.
-    var budgets: [MealBudget?] {
-        let used: Set<MealBudget?> = Set(lines.map(\.subject.budget))
-        return (MealBudget.allCases.map(Optional.some) + [nil]).filter(used.contains)
-    }
-
-    /// Adds up the schools' rows, ordered by title, budget and grades. The schools' own categories come last.
-    func rows(areCorrections: Bool) -> [Line] {
-        func order(_ line: Line) -> (Int, String, String, String) {
-            let subject: Subject = line.subject
-            return (subject.title == nil ? 1 : 0, subject.title ?? "", subject.budget?.rawValue ?? "", subject.grades.rawValue)
-        }
-        let groups: [Subject: [Line]] = Dictionary(grouping: lines.filter { $0.isCorrection == areCorrections }, by: \.subject)
-        return groups.map { Line(subject: $0.key, isCorrection: areCorrections, figures: Figures(adding: $0.value.map(\.figures))) }
-            .sorted { order($0) < order($1) }
-    }
+    func rows(areCorrections: Bool) -> [Line] { lines.filter { $0.isCorrection == areCorrections } }
 }
 
 extension Sequence<TownMonth.Line> {
     var amount: Money { map(\.figures.amount).total }
-
-    func amount(from budget: MealBudget?) -> Money { filter { $0.subject.budget == budget }.amount }
-}
-
-extension BudgetReport.Figures {
-    fileprivate init(children: Int, childDays: Int, amount: Money) {
-        self.children = children
-        self.childDays = childDays
-        self.amount = amount
-    }
-
-    init(adding parts: [Self]) {
-        self.init(
-            children: parts.reduce(0) { $0 + $1.children }, childDays: parts.reduce(0) { $0 + $1.childDays },
-            amount: parts.map(\.amount).total)
-    }
+    var childDays: Int { reduce(0) { $0 + $1.figures.childDays } }
 }
 
 extension TownMonth {
     /// Reads all schools by the same number of statements, however many there are (CT-8).
-    init(of id: UUID, month: Month, in tx: borrowing Transaction) throws {
-        let records: [SchoolRecord] = try Directory.teachingSchools(ofMunicipality: id, on: month.first, in: tx)
-        let ids: [UUID] = records.map(\.id)
-        let titles: [String] = try tx.rows("select title from town_category_title where municipality_id = \(id)", as: String.self)
-        let all: [Books] = try Self.books(of: ids, month, allowing: Set(titles), in: tx)
-        let books: [UUID: [Books]] = Dictionary(grouping: all, by: \.school)
-        let sums: [UUID: [Sum]] = try Dictionary(grouping: Self.sums(of: all, month, in: tx), by: \.school)
+    init(of id: UUID, months: ClosedRange<Month>, in tx: borrowing Transaction) throws {
+        let whole: TownFigure = TownFigure(town: id, months: months)
+        let sums: [UUID?: [Sum]] = try Dictionary(grouping: Self.sums(of: whole, in: tx), by: \.school)
+        let expected: [SchoolRecord] = try Directory.teachingSchools(ofMunicipality: id, during: whole.days, in: tx).filter { school in
+            school.days(of: whole).contains { !school.isClosed(on: $0.lowerBound) }
+        }
+        let records: [SchoolRecord] = try Directory.schools(expected.map(\.id) + sums.keys.compactMap(\.self), in: tx)
+        let books: [UUID: Books] = try Self.books(of: records, in: whole, sums: sums, tx)
+        let shares: [UUID: BudgetShares] = try BudgetShares.bySchool(of: whole.entries, in: tx)
         self.id = id
-        self.month = month
+        self.months = months
         name = try Directory.school(id, in: tx)?.name ?? ""
-        schools = records.map { Self.school($0, books: books[$0.id]?.first, sums: sums[$0.id] ?? []) }
-    }
-
-    private struct Category {
-        let id: UUID
-        /// As in `Subject`.
-        let title: String?
-        let budget: MealBudget
+        schools = records.map { record in
+            let found: [Sum] = sums[record.id] ?? []
+            let isKnown: Bool = books[record.id]?.hasMeals == true || !found.isEmpty
+            return School(
+                id: record.id, name: record.name, state: !isKnown ? .unknown : books[record.id]?.isClosed == true ? .closed : .open,
+                days: record.days(of: whole), lines: Self.lines(found), own: Self.own(found), shares: shares[record.id] ?? BudgetShares(),
+                correctedMonths: Set(found.filter(\.isCorrection).flatMap(\.eatenIn).map(Month.init(of:))),
+                awaitsRecount: isKnown && books[record.id]?.awaitsRecount == true)
+        }
+        lines = Self.lines(sums[nil] ?? [])
+        own = schools.contains { $0.state != .unknown } ? Self.own(sums[nil] ?? []) : nil
+        let corrections: TownFigure = TownFigure(town: id, months: months, part: .corrections)
+        let corrected: [UUID: BudgetShares] =
+            lines.contains(where: \.isCorrection) ? try BudgetShares.bySchool(of: corrections.entries, in: tx) : [:]
+        correctedShares = corrected.values.reduce(BudgetShares(), +)
     }
 
     private struct Books {
-        let school: UUID
         let isClosed: Bool
         let hasMeals: Bool
         let awaitsRecount: Bool
-        /// As they were at the closing, or as they are now.
-        let categories: [Category]
-
-        /// Pairs each of the school's own categories with the first one of its budget. They share a row, in which a child counts once.
-        var merged: [(String, String)] {
-            let own: [Category] = categories.filter { $0.title == nil }
-            return own.map { one in (one.id.text, (own.first { $0.budget == one.budget } ?? one).id.text) }
-        }
     }
 
     private struct Sum {
-        let school: UUID
-        /// Nil for the total of all categories.
-        let category: UUID?
-        let isPrimary: Bool?
+        /// Nil for all schools together.
+        let school: UUID?
+        /// Nil for the total of all rows.
+        let subject: Subject?
         let isCorrection: Bool
         let figures: Figures
         /// The first days of the months in which the meals were eaten.
-        let months: [Day]
+        let eatenIn: [Day]
+        /// The first day of the last month whose report has a part in the sum.
+        let lastReport: Day
     }
 
-    private static func school(_ record: SchoolRecord, books: Books?, sums: [Sum]) -> School {
-        let lines: [Line] = sums.filter { $0.category != nil }.map { sum in
-            let named: Category? = books?.categories.first { $0.id == sum.category }
-            let subject = Subject(title: named?.title, budget: named?.budget, grades: sum.isPrimary == true ? .primary : .senior)
-            return Line(subject: subject, isCorrection: sum.isCorrection, figures: sum.figures)
+    /// Returns the rows ordered by title, budget and grades. The schools' own categories come last, and corrections after them.
+    private static func lines(_ sums: [Sum]) -> [Line] {
+        func order(_ line: Line) -> (Int, String, String, String) {
+            let subject: Subject = line.subject
+            let group: Int = (line.isCorrection ? 2 : 0) + (subject.title == nil ? 1 : 0)
+            return (group, subject.title ?? "", subject.budget.rawValue, subject.grades.rawValue)
         }
-        let isKnown: Bool = books?.hasMeals == true || !lines.isEmpty
-        return School(
-            id: record.id, name: record.name, state: !isKnown ? .unknown : books?.isClosed == true ? .closed : .open, lines: lines,
-            own: Figures(adding: sums.filter { $0.category == nil && !$0.isCorrection }.map(\.figures)),
-            correctedMonths: Set(sums.filter(\.isCorrection).flatMap(\.months)), awaitsRecount: isKnown && books?.awaitsRecount == true)
+        return sums.compactMap { sum in sum.subject.map { Line(subject: $0, isCorrection: sum.isCorrection, figures: sum.figures) } }
+            .sorted { order($0) < order($1) }
     }
 
+    private static func own(_ sums: [Sum]) -> Figures { sums.first { $0.subject == nil && !$0.isCorrection }?.figures ?? Figures([]) }
+
+    /// Reads the state of each school's books, for the months in which it is the municipality's or corrects the municipality's days.
     private static func books(
-        of schools: [UUID], _ month: Month, allowing titles: Set<String>, in tx: borrowing Transaction
-    ) throws -> [Books] {
+        of schools: [SchoolRecord], in whole: TownFigure, sums: [UUID?: [Sum]], _ tx: borrowing Transaction
+    ) throws -> [UUID: Books] {
+        let firsts: [Day] = schools.map { Month(of: $0.days(of: whole).first?.lowerBound ?? whole.days.lowerBound).first }
+        let lasts: [Day] = schools.map { school in
+            let placed: Day = school.days(of: whole).last?.upperBound ?? whole.days.lowerBound - 1
+            return min(placed, school.closedOn.map { $0 - 1 } ?? placed)
+        }
+        let reports: [Day] = zip(schools, lasts).map { school, last in
+            (sums[school.id] ?? []).map(\.lastReport).reduce(Month(of: last).first, max)
+        }
+        let rows: [(UUID, Books)] = try tx.records(
+            """
+            select s.id, exists (select from closed_month where school_id = s.id and month >= s.last_report offset 0) as is_closed,
+                exists (select from closed_month where school_id = s.id and month between s.first_month and s.last_day offset 0)
+                    or exists (select from told_month where school_id = s.id and month between s.first_month and s.last_day offset 0)
+                    or exists (select from cash_movement where school_id = s.id and month between s.first_month and s.last_day offset 0)
+                    as has_meals,
+                exists (select from account_to_recount where school_id = s.id and first_day <= s.last_day offset 0) as awaits_recount
+            from unnest(\(schools.map(\.id))::uuid[], \(firsts)::date[], \(lasts)::date[], \(reports)::date[])
+                s (id, first_month, last_day, last_report)
+            """
+        ) { try ($0["id"], Books(isClosed: $0["is_closed"], hasMeals: $0["has_meals"], awaitsRecount: $0["awaits_recount"])) }
+        return Dictionary(uniqueKeysWithValues: rows)
+    }
+
+    private static func sums(of whole: TownFigure, in tx: borrowing Transaction) throws -> [Sum] {
         try tx.records(
             """
-            select s.id, closed.month is not null as is_closed,
-                coalesce(closed.month = \(month.first), false)
-                    or exists (select from told_month where school_id = s.id and month = \(month.first) offset 0)
-                    or exists (select from cash_movement where school_id = s.id and month = \(month.first) offset 0) as has_meals,
-                exists (
-                    select from account_to_recount where school_id = s.id and first_day < \(month.next.first) offset 0) as awaits_recount,
-                coalesce(closed.wording -> 'categories', (
-                    select jsonb_agg(jsonb_build_object('id', c.id, 'title', c.title, 'budget', c.budget))
-                    from meal_category c where c.school_id = s.id), '[]') as categories
-            from unnest(\(schools)::uuid[]) s (id)
-            left join lateral (
-                select month, wording from closed_month where school_id = s.id and month >= \(month.first) order by month limit 1
-            ) closed on true
+            select school_id, title, budget, is_primary, is_correction, count(distinct account_id) as children,
+                sum(child_days)::bigint as child_days, sum(amount)::bigint as amount, jsonb_agg(distinct eaten_in) as eaten_in,
+                max(month) as last_report
+            from (
+                select school_id, account_id, title, budget, is_primary, month, day < month as is_correction,
+                    date_trunc('month', day::timestamp)::date as eaten_in, sum(child_days) as child_days, sum(amount) as amount
+                from \(whole.entries) entry group by 1, 2, 3, 4, 5, 6, 7, 8
+            ) child
+            group by is_correction, rollup (school_id), rollup ((title, budget, is_primary))
             """
         ) { row in
-            let worded: [MonthWording.Category] = try row["categories", as: JSON<[MonthWording.Category]>.self].value
-            return try Books(
-                school: row["id"], isClosed: row["is_closed"], hasMeals: row["has_meals"], awaitsRecount: row["awaits_recount"],
-                categories: worded.map { Category(id: $0.id, title: titles.contains($0.title) ? $0.title : nil, budget: $0.budget) })
+            let title: String? = try row["title"]
+            let grades: BudgetReport.Grades = try row["is_primary", as: Bool?.self] == true ? .primary : .senior
+            let budget: MealBudget? = try row["budget", as: String?.self].flatMap { MealBudget(rawValue: $0) }
+            return try Sum(
+                school: row["school_id"], subject: budget.map { Subject(title: title, budget: $0, grades: grades) },
+                isCorrection: row["is_correction"], figures: Figures(row), eatenIn: row["eaten_in", as: JSON<[Day]>.self].value,
+                lastReport: row["last_report"])
         }
     }
+}
 
-    private static func sums(of books: [Books], _ month: Month, in tx: borrowing Transaction) throws -> [Sum] {
-        let schools: [UUID] = books.map(\.school)
-        let merged: [String: String] = Dictionary(books.flatMap(\.merged)) { $1 }
-        return try tx.records(
-            """
-            select s.id, t.category_id, t.is_primary, t.is_correction, t.children, t.child_days, t.amount, t.months
-            from unnest(\(schools)::uuid[]) s (id)
-            cross join lateral (
-                select category_id, is_primary, is_correction, count(distinct account_id) as children,
-                    sum(child_days)::bigint as child_days, sum(amount)::bigint as amount, jsonb_agg(distinct eaten_in) as months
-                from (
-                    select account_id,
-                        coalesce((\(JSON(merged))::jsonb ->> entry.category_id::text)::uuid, entry.category_id) as category_id,
-                        is_primary, day < \(month.first) as is_correction,
-                        date_trunc('month', day::timestamp)::date as eaten_in, sum(child_days) as child_days, sum(amount) as amount
-                    from \(BudgetReport.entries(of: "s.id", in: month)) entry group by 1, entry.category_id, 3, 4, 5
-                ) child
-                group by grouping sets ((is_correction, category_id, is_primary), (is_correction))
-            ) t
-            """
-        ) { row in
-            try Sum(
-                school: row["id"], category: row["category_id"], isPrimary: row["is_primary"], isCorrection: row["is_correction"],
-                figures: Figures(children: row["children"], childDays: row["child_days"], amount: row["amount"]),
-                months: row["months", as: JSON<[Day]>.self].value)
+extension SchoolRecord {
+    /// Returns the days of a figure's months on which the school is its municipality's, the earliest first.
+    fileprivate func days(of figure: TownFigure) -> [ClosedRange<Day>] {
+        placements.filter { $0.municipalityID == figure.town }.compactMap { placement in
+            let first: Day = max(placement.first ?? figure.days.lowerBound, figure.days.lowerBound)
+            let last: Day = min(placement.last ?? figure.days.upperBound, figure.days.upperBound)
+            return first <= last ? first...last : nil
         }
     }
 }

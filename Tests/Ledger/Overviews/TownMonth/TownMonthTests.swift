@@ -49,7 +49,7 @@ import Testing
     }
 
     private func read(_ month: Month) async throws -> TownMonth {
-        try await school.database.read { try TownMonth(of: town, month: month, in: $0) }
+        try await school.database.read { try TownMonth(of: town, months: month...month, in: $0) }
     }
 
     @Test("CT-3: the month adds up the schools' reports, keeps a closed one as stored, and names open and unknown ones")
@@ -65,7 +65,7 @@ import Testing
 
             let october: TownMonth = try await read(school.october)
             expectEqual(october.schools.map(\.state), [.closed, .open, .unknown])
-            expectEqual(october.budgets, [.regional])
+            expectEqual(october.shares.budgets, [.regional])
             expectEqual(october.rows(areCorrections: false).map(\.figures.childDays), [4])
             expectEqual(october.own?.children, 2)
             expectEqual(october.own?.amount, .roubles(336))
@@ -119,6 +119,9 @@ import Testing
             for text in try await cabinet.reader(officer).everyShape(of: address, query: "month=2026-10") {
                 expect(text.contains("собственные") && !text.contains(SeededGenerator.secretMark))
             }
+            let own: TownFigure = TownFigure(town: town, months: school.october...school.october, budget: .regional, grades: .senior)
+            let opened: String = try await cabinet.reader(officer).get(own.address).body.lowercased()
+            expect(opened.contains("163,00") && !opened.contains(SeededGenerator.secretMark))
         }
     }
 
@@ -135,9 +138,9 @@ import Testing
         let all: TownMonth = try await read(november)
         expectEqual(all.own, BudgetReport.Figures(own.own))
         expectEqual(all.rows(areCorrections: true).map(\.figures), own.rows(of: own.corrections).map(\.figures))
-        expectEqual(all.lines.amount(from: .regional), .roubles(162))
+        expectEqual(all.shares[.regional], .roubles(162))
         expectEqual(all.corrected(from: .regional), .roubles(80))
-        expectEqual(all.schools.map(\.correctedMonths), [[school.october.first]])
+        expectEqual(all.schools.map(\.correctedMonths), [[school.october]])
         try await expectEqual(read(school.october).lines.amount, .roubles(82))
     }
 
@@ -160,6 +163,29 @@ import Testing
         }
     }
 
+    @Test("CT-3: a range of months opens down to schools and days, and to no school of another town") func opening() async throws {
+        try await Cabinet.story(school) { cabinet in
+            try await join(school.school, "Гимназия")
+            try await school.assign(rate: 8_200, to: .regional)
+            for day in [school.october.first, school.today] {
+                try await school.lunch(school.masha, on: day, "5-11 классы", 8_200, rate: 8_200)
+            }
+            let reader: Browser = try await cabinet.reader(officer)
+            for text in try await reader.everyShape(of: address, query: "month=2026-11&to=2026-10") {
+                expect(text.contains("164") && text.contains("ноябрь 2026"))
+            }
+            try await expect(reader.get(address + "?month=2024-01&to=2026-11").body.contains("не больше 12 месяцев"))
+            var figure: TownFigure = TownFigure(town: town, months: school.october...school.october.next, part: .own)
+            let all: String = try await reader.get(figure.address).body
+            expect(all.contains("Гимназия") && all.contains("164,00") && all.contains("school=\(school.school.text)"))
+            figure.school = school.school
+            let one: String = try await reader.get(figure.address).body
+            expect(one.contains("октября") && one.contains("82,00") && !one.contains("Маша"))
+            figure.school = .v7()
+            try await expectEqual(reader.get(figure.address).status, .notFound)
+        }
+    }
+
     @Test("CT-8: twelve schools need as many statements as two") func statements() async throws {
         try await Cabinet.story(school) { cabinet in
             var counts: [Int] = []
@@ -168,7 +194,7 @@ import Testing
                 let reader: Browser = try await cabinet.reader(officer)
                 try await expectEqual(reader.get(address).status, .ok)
                 let log = StatementLog()
-                _ = try await log.noting { try await reader.get(address) }
+                _ = try await log.noting { try await reader.get(address + "?month=2026-09&to=2026-11") }
                 counts.append(log.statements.count)
             }
             expectEqual(counts[1], counts[0])
