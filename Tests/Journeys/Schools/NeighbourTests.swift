@@ -86,7 +86,7 @@ import Testing
         // A family asks to move to another school.
         "/identity/children/{child}/transfer": ["school", "class"],
         // A director may admit any caterer, also one that serves another school.
-        "/identity/schools/{school}/admissions": ["caterer"],
+        "/identity/schools/{school}/admissions": ["caterer"], "/identity/schools/{school}/caterer-change": ["caterer"],
         // A sale is kept under the identifier that its till has made.
         "/canteen/till/sales": ["sale"], "/canteen/till/scans": ["sale"], "/canteen/till/cash-sales": ["sale"],
         // What is published for everybody.
@@ -113,7 +113,7 @@ import Testing
             if case .live = route.act { return false }
             return switch route.door {
             case .permitted, .device: true
-            case .open, .kiosk: false
+            case .open, .kiosk, .key: false
             }
         }
         let last = routes.filter { EdgeTests.ends($0.path) }

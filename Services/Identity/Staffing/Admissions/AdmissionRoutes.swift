@@ -1,11 +1,12 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Postgres
 import Web
 
-/// The director admits caterers to his school, and says which roles end with an admission (CT-6).
+/// The director admits and replaces the caterers of his school, and says which roles end with an admission (CT-6).
 struct AdmissionRoutes: Sendable {
     let cabinet: Cabinet
     private let inputs: AdmissionInputs = AdmissionInputs()
@@ -15,7 +16,16 @@ struct AdmissionRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let school: RouteSubject = .school(parameter: "school")
         let database: Database = cabinet.database
-        book.page("/identity/schools/{school}/admissions", .admitCaterers, about: school) { try await AdmissionsPage(for: $0, database) }
+        book.page("/identity/schools/{school}/admissions", .admitCaterers, about: school, inputs: Input.saved) {
+            try await AdmissionsPage(for: $0, database)
+        }
+        book.page("/identity/schools/{school}/caterer-change", .admitCaterers, about: school) {
+            try await CatererChangePage(for: $0, database)
+        }
+        book.form(
+            "/identity/schools/{school}/caterer-change", .admitCaterers, about: school, inputs: CatererChangeInputs(),
+            again: { try await CatererChangePage(for: $0, database, errors: $1) }
+        ) { try await replace($0) }
         book.form(
             "/identity/schools/{school}/admissions", .admitCaterers, about: school, inputs: inputs.caterer.and(inputs.first, inputs.last),
             again: { try await AdmissionsPage(for: $0, database, errors: $1) }
@@ -43,6 +53,23 @@ struct AdmissionRoutes: Sendable {
         }
     }
 
+    private func replace(_ visit: Visit) async throws -> Answer {
+        let inputs: CatererChangeInputs = CatererChangeInputs()
+        let reader: FormReader = try await visit.formReader()
+        let (former, successor, first) = try reader.read(inputs.former, inputs.successor, inputs.first)
+        let (isConfirmed, areRolesAsked, roles) = try reader.read(inputs.isConfirmed, inputs.areRolesAsked, inputs.roles)
+        let request: CatererChange.Request = CatererChange.Request(former: former, successor: successor, first: first)
+        guard isConfirmed else {
+            do {
+                return .page(try await CatererChangePage(for: visit, cabinet.database, previewing: request), .ok)
+            } catch let refused as ChangeAdmissions.Refused {
+                throw error(for: refused, visit)
+            }
+        }
+        _ = try await change(visit) { try $0.replace(request, ending: areRolesAsked ? roles : nil, today: visit.today, in: $1) }
+        return .seeOther(Routes.address("/identity/schools/{school}/admissions", try visit.uuid("school"), query: ["saved": 1]))
+    }
+
     private func change(
         _ visit: Visit, _ work: @escaping @Sendable (ChangeAdmissions, borrowing Transaction) throws -> Void
     ) async throws -> Answer {
@@ -51,14 +78,20 @@ struct AdmissionRoutes: Sendable {
         do {
             try await cabinet.database.transaction { try work(changes, $0) }
         } catch let refused as ChangeAdmissions.Refused {
-            switch refused {
-            case .noAdmission: throw Problem.notFound
-            case .noCaterer: throw FieldErrors([inputs.caterer.name: visit.tr("Choose the caterer.")])
-            case .endsBeforeStart: throw FieldErrors([inputs.last.name: visit.tr("An admission cannot end before it begins.")])
-            case .overlaps:
-                throw FieldErrors([inputs.first.name: visit.tr("This caterer is admitted on some of these days. Change that admission.")])
-            }
+            throw error(for: refused, visit)
         }
         return .seeOther(Routes.address("/identity/schools/{school}/admissions", school))
+    }
+
+    private func error(for refused: ChangeAdmissions.Refused, _ visit: Visit) -> any Error {
+        switch refused {
+        case .noAdmission: Problem.notFound
+        case .noCaterer: FieldErrors(inputs.caterer, visit.tr("Choose the caterer."))
+        case .endsBeforeStart: FieldErrors(inputs.last, visit.tr("An admission cannot end before it begins."))
+        case .overlaps: FieldErrors(inputs.first, visit.tr("This caterer is admitted on some of these days. Change that admission."))
+        case .sameCaterer: FieldErrors(inputs.caterer, visit.tr("Choose another caterer than the former one."))
+        case .notAdmittedBefore:
+            FieldErrors(inputs.first, visit.tr("The former caterer was not admitted before this day. Choose a later one."))
+        }
     }
 }

@@ -47,6 +47,10 @@ struct AdmissionsPage: Page {
     let admissions: [Row]
     /// Nil while the installation has no caterer.
     let addition: Addition?
+    /// The page that replaces a caterer; nil while the school has no admission.
+    let change: String?
+    /// The notice that a caterer has just been replaced.
+    let saved: String?
     /// Ledger's page that links contracts to caterers; nil while the school has no admission or no canteen.
     let contracts: String?
 
@@ -64,6 +68,8 @@ struct AdmissionsPage: Page {
         if let refused, !all.contains(where: { $0.id == refused }) { throw Problem.notFound }
         title = visit.tr("Caterers")
         school = record.name
+        change = all.isEmpty ? nil : Routes.address("/identity/schools/{school}/caterer-change", id)
+        saved = visit.isAsked(.saved) ? visit.tr("The caterer is changed.") : nil
         contracts = all.isEmpty || !record.has(module: "canteen") ? nil : Routes.address("/ledger/schools/{school}/supplier/caterers", id)
         question = open.admissions.first.map { ended in
             Question(
@@ -71,7 +77,7 @@ struct AdmissionsPage: Page {
                     "%@: the admission's last day is %@. Which roles end with it?", ended.catererName,
                     visit.format.date(ended.days.last ?? visit.today)),
                 action: Routes.address("/identity/schools/{school}/admissions/{admission}/roles", id, ended.id),
-                picks: open.roles.map { Pick(id: $0.held.id, holder: $0.holder.full, role: visit.role($0.held)) })
+                picks: Self.picks(of: open, visit))
         }
         admissions = all.map { Self.row($0, at: id, sent.ifSent(refused == $0.id), isOpen: refused == $0.id, visit) }
         let inputs: AdmissionInputs = AdmissionInputs()
@@ -83,13 +89,14 @@ struct AdmissionsPage: Page {
         addition = caterers.isEmpty ? nil : new
     }
 
+    static func picks(of question: RolesQuestion, _ visit: Visit) -> [Pick] {
+        question.roles.map { Pick(id: $0.held.id, holder: $0.holder.full, role: visit.role($0.held)) }
+    }
+
     private static func row(_ one: Admission, at school: UUID, _ form: FormRenderer, isOpen: Bool, _ visit: Visit) -> Row {
         let inputs: AdmissionInputs = AdmissionInputs()
-        let first: String = visit.fullDate(one.days.first)
-        let term: String =
-            one.days.last.map { visit.tr("admitted from %@ to %@", first, visit.fullDate($0)) } ?? visit.tr("admitted from %@", first)
         return Row(
-            id: one.id, caterer: one.catererName, term: term, isOpen: isOpen,
+            id: one.id, caterer: one.catererName, term: one.term(visit), isOpen: isOpen,
             action: Routes.address("/identity/schools/{school}/admissions/{admission}", school, one.id),
             first: form.field(inputs.first, one.days.first, id: "first-\(one.id.text)"),
             last: form.field(inputs.last, .some(one.days.last), id: "last-\(one.id.text)"),
@@ -98,5 +105,13 @@ struct AdmissionsPage: Page {
                 sentence: visit.tr("The caterer loses all these days, past ones too. If his work has ended, set the last day instead."),
                 action: Routes.address("/identity/schools/{school}/admissions/{admission}/end", school, one.id),
                 decision: visit.tr("Remove the admission")))
+    }
+}
+
+extension Admission {
+    /// Returns its days in words.
+    func term(_ visit: Visit) -> String {
+        let first: String = visit.fullDate(days.first)
+        return days.last.map { visit.tr("admitted from %@ to %@", first, visit.fullDate($0)) } ?? visit.tr("admitted from %@", first)
     }
 }

@@ -12,6 +12,10 @@ struct ChangeAdmissions: Sendable {
         case endsBeforeStart
         /// The same caterer is admitted on one of these days already.
         case overlaps
+        /// A caterer cannot succeed himself.
+        case sameCaterer
+        /// The caterer to be replaced has no admission that begins before the successor's first day.
+        case notAdmittedBefore
     }
 
     let school: UUID
@@ -46,6 +50,22 @@ struct ChangeAdmissions: Sendable {
         try tx.execute(
             "update caterer_admission set first_day = \(first), last_day = \(last), roles_decided = \(staysDecided) where id = \(id)")
         try publish(.admissionChanged, known.catererName, days, in: tx)
+    }
+
+    /// Ends one caterer's admission and begins another's. Repeating it changes nothing.
+    ///
+    /// - Parameter roles: the roles that end with the former admission; nil leaves that question open.
+    func replace(_ request: CatererChange.Request, ending roles: [UUID]?, today: Day, in tx: borrowing Transaction) throws {
+        let all: [Admission] = try locked(in: tx)
+        let change: CatererChange = try CatererChange(request, among: all, now: now, in: tx)
+        let begun: Admission = change.begun
+        if all.contains(where: { $0.id == begun.id }) {
+            try correct(begun.id, first: begun.days.first, last: begun.days.last, in: tx)
+        } else {
+            try add(begun.days, in: tx)
+        }
+        try correct(change.ended.id, first: change.ended.days.first, last: change.ended.days.last, in: tx)
+        if let roles { try decideRoles(after: change.ended.id, ending: roles, today: today, in: tx) }
     }
 
     /// Removes an admission that was entered by mistake, which closes its past days too.

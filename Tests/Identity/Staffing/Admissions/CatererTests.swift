@@ -134,6 +134,48 @@ import Testing
         }
     }
 
+    @Test("CT-6: one form ends and begins the admissions after its preview, and asks about roles once the last day has come")
+    func replacing() async throws {
+        try await school.story { browser, story in
+            try await hire()
+            let own: UUID = try await ownID()
+            let former: UUID = try await found().id
+            let successor: UUID = try await found("vilka").id
+            let page: String = "/identity/schools/\(own.text)/caterer-change"
+            let today: Day = SchoolZone.moscow.day(of: Date())
+            func send(from day: Day, _ more: [String: String] = [:]) async throws -> Browser.Seen {
+                try await browser.post(page, ["former": former.text, "caterer": successor.text, "first": day.iso].merging(more) { $1 })
+            }
+            func known() async throws -> Set<CatererAdmission> { try await Set(value { try Directory.school(own, in: $0)?.admissions }) }
+            func changed(from day: Day) -> Set<CatererAdmission> {
+                [CatererAdmission(catererID: former, first: today - 30, last: day - 1), CatererAdmission(catererID: successor, first: day)]
+            }
+            _ = try await story.signIn(browser, "orlova")
+            _ = try await browser.post("/identity/schools/\(own.text)/admissions", ["caterer": former.text, "first": (today - 30).iso])
+            try await expect(browser.get(page).body.contains("Сменить организатора"))
+            for confirmed in ["no", "yes"] {
+                try await expectEqual(send(from: today - 30, ["confirmed": confirmed]).status, .unprocessableContent)
+                for wrong in [former, own] {
+                    try await expectEqual(send(from: today, ["confirmed": confirmed, "caterer": wrong.text]).status, .unprocessableContent)
+                }
+            }
+            try await expect(!send(from: today + 9).body.contains("Щукина"))
+            try await expect(send(from: today).body.contains("Щукина"))
+            try await expectEqual(known(), [CatererAdmission(catererID: former, first: today - 30)], "a preview changes nothing")
+
+            let cook: UUID = try await school.id("K1")
+            let role: UUID = try await value { try $0.first("select id from role_held where person_id = \(cook)", as: UUID.self) }
+            let saving: [String: String] = ["confirmed": "yes", "roles-asked": "yes", "role": role.text]
+            for _ in 1...2 { try await expectEqual(send(from: today + 9, saving).status, .seeOther) }
+            try await expectEqual(known(), changed(from: today + 9))
+            try await expectEqual(school.rights("K1")?.roles.map(\.role), [.kitchen])
+            try await expectEqual(send(from: today, saving).status, .seeOther)
+            try await expectEqual(known(), changed(from: today))
+            try await expectEqual(school.rights("K1")?.roles.map(\.role), [])
+            try await expectEqual(school.rights("K2")?.roles.map(\.role), [.kitchen])
+        }
+    }
+
     @Test("CT-6: once an admission has ended, the director is asked which kitchen and cashier roles end") func roles() async throws {
         try await school.story { browser, story in
             try await hire()
