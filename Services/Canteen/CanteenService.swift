@@ -28,6 +28,7 @@ import Web
         let outbox: Outbox = parts.outbox
         return [
             WhenMealDaysChange.hearing(
+                schoolsChanged: { try FollowAdmissions.run(at: $0, now: Date(), in: $1, $2) },
                 placed: { try WhenRightsOrPlacesChange.follow(pupils: $0, at: Date(), in: $1, outbox) },
                 rightsChanged: { try WhenRightsOrPlacesChange.follow(rightsOf: $0, at: Date(), in: $1, $2) },
                 homeChanged: { try NotedMeals.retell(at: $0, on: $1, now: Date(), in: $2, outbox) }),
@@ -91,7 +92,7 @@ import Web
         .of(TillChanged.self, Till.told),
         .of(CashSaleChanged.self, revision: 2, CashSale.told),
         .of(CashShareChanged.self, CashShare.told),
-        .of(MealCategoryChanged.self, revision: 3, MealCategory.told),
+        .of(MealCategoryChanged.self, revision: 4, MealCategory.told),
         .of(MealEntitlementChanged.self, revision: 2, MealEntitlement.told),
         .of(CompensationChanged.self, revision: 2, CompensationDue.told),
         .of(OpeningListSent.self, revision: 2, OpeningList.told),
@@ -112,7 +113,7 @@ import Web
             ChargeFreedMeals(context: context), WarnOfEndingDocuments(context: context), SweepMealDocuments(parts),
             PublishNewYearMeals(context: context), CompareSales(context: context, zone: parts.zone), RemindOfMenu(context: context),
             DeleteOldLists(context: context), OwedCompensation(context: context), CountPortions(context: context),
-            SweepSetAsideNames(parts), PublishComingMeals(context: context),
+            SweepSetAsideNames(parts), PublishComingMeals(context: context), FollowAdmissions(context: context),
         ]
     }
 

@@ -33,6 +33,10 @@ update directory_school set municipality_id = '33333333-0000-4000-8000-000000000
 -- served: version = 2 from menu_due where school_id = own()
 select put('menu', 'day', '2026-11-26'), put('menu_due');
 
+-- round FollowAdmissions fails in withdrawn_menu
+-- served: version = 2 from withdrawn_menu where school_id = own()
+select put('menu', 'day', (current_date + 7)::text, 'caterer_id', own(2)::text);
+
 -- round WarnOfEndingDocuments fails in meal_entitlement
 -- served: warned_of is not null from meal_entitlement where id = own()
 select put('meal_category', 'kind', 'document', 'budget', 'regional', 'grade_to', '11'), put('meal_entitlement', 'valid_until', '2026-12-01');

@@ -26,7 +26,7 @@ struct CateredDays: Sendable {
             """
             select school_id, day, caterer_id from menu where \(asked)
             union all select school_id, day, null from menu_draft where \(asked)
-            union all select school_id, day, null from withdrawn_menu where \(asked)
+            union all select school_id, day, null from withdrawn_menu where \(asked) and caterer_id is null
             """, as: UUID.self, Day.self, UUID?.self)
         for (school, day, writer) in rows { writers[school, default: [:]][day, default: []].append(writer) }
     }

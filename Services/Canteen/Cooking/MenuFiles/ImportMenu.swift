@@ -191,6 +191,15 @@ struct ImportMenu {
 
     static func menuID(of school: UUID, on day: Day) -> UUID { UUID.derived(from: school, "menu \(day)") }
 
+    /// Inserts a day's row, which `save` raises to version 1; false if somebody has published the day meanwhile.
+    static func claim(_ day: Day, at school: UUID, in tx: borrowing Transaction) throws -> Bool {
+        try tx.execute(
+            """
+            insert into menu (id, school_id, day, version) values (\(menuID(of: school, on: day)), \(school), \(day), 0)
+            on conflict do nothing
+            """) == 1
+    }
+
     /// Replaces what a day has.
     ///
     /// - Parameter caterer: the caterer whose office publishes the day; nil makes it the school's own (CT-7).

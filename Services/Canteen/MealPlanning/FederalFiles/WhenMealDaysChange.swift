@@ -12,16 +12,18 @@ enum WhenMealDaysChange {
     /// The consumer of Directory's events; after each committed batch it refreshes the open pages of portions.
     ///
     /// - Parameters:
+    ///   - schoolsChanged: what follows in the same transaction from a change of these schools, such as of their admissions.
     ///   - placed: what follows in the same transaction from a change of these pupils' stays.
     ///   - rightsChanged: what follows in the same transaction from a change of these people's rights.
     ///   - homeChanged: what follows in the same transaction when a school's meals go off or come back on these days.
     static func hearing(
+        schoolsChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void,
         placed: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void,
         rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void,
         homeChanged: @escaping @Sendable (UUID, [Day], borrowing Transaction) throws -> Void
     ) -> Hearing {
         let directory = DirectoryParts.hearing(
-            queue: "canteen.directory", placed: { changed, tx, _ in try placed(changed.pupils, tx) },
+            queue: "canteen.directory", schoolsChanged: schoolsChanged, placed: { changed, tx, _ in try placed(changed.pupils, tx) },
             daysChanged: { schools, tx, outbox in
                 for school in schools.sorted() {
                     try homeChanged(school, FollowHomeDays.run(at: school, now: Date(), in: tx), tx)

@@ -31,11 +31,24 @@ struct WithdrawMenu {
             try MenuDraft(meals: MenuOfDay.meals(school: school, day: day, in: transaction).map(DraftMeal.init))
                 .save(school, on: day, by: by, in: transaction, at: now)
         }
+        try Self.remove(menu, as: next, at: school, on: day, in: transaction, outbox)
+    }
+
+    /// Deletes a locked menu, and tells the other services that it has ended.
+    ///
+    /// - Parameter kept: the caterer and his meals, where the menu goes because he is not admitted on its day.
+    static func remove(
+        _ menu: UUID, as next: Int64, at school: UUID, on day: Day, keeping kept: (caterer: UUID, meals: [DraftMeal])? = nil,
+        in transaction: borrowing Transaction, _ outbox: Outbox
+    ) throws {
         try transaction.execute("delete from menu where id = \(menu)")
         let version = try transaction.first(
             """
-            insert into withdrawn_menu as known (id, school_id, day, version) values (\(menu), \(school), \(day), \(next))
-            on conflict (id) do update set version = greatest(known.version + 1, excluded.version) returning version
+            insert into withdrawn_menu as known (id, school_id, day, version, caterer_id, meals)
+            values (\(menu), \(school), \(day), \(next), \(kept?.caterer), \(kept.map { JSON($0.meals) }))
+            on conflict (id) do update set version = greatest(known.version + 1, excluded.version), caterer_id = excluded.caterer_id,
+                meals = excluded.meals
+            returning version
             """, as: Int64.self)
         let told = try MenuOfDay.told(menu, version: version ?? next, school: school, day: day, meals: [], in: transaction)
         try outbox.publish(told, in: transaction)

@@ -24,6 +24,8 @@ struct PortionsPage: Page {
     let complaints: String?
     /// The address of the review of the change of year; nil unless a review is pending.
     let newYear: String?
+    /// The notice of days that have lost a caterer's menu and have no other yet.
+    let withdrawn: WithdrawnDays.Notice?
 }
 
 /// The part of the portions page that is re-rendered whenever orders change.
@@ -180,19 +182,20 @@ extension PortionsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = OrderRulesForm.inputs
-        let (day, neighbours, rules, portions, waiting, unchecked, shifts) = try await database.read { tx in
+        let (day, menus, rules, portions, waiting, unchecked, shifts) = try await database.read { tx in
             let school: SchoolRecord = try visit.school(.editMenu, in: tx)
             let today = school.zone.day(of: visit.now)
             let day = try visit.query(CanteenInputs.day) ?? MealCalendar.nextDay(at: school.id, from: today, in: tx) ?? today
             let unchecked: UUID? = try ChangedYear.of(school.id, in: tx)?.isChecked == false ? school.id : nil
             return (
-                day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
+                day, try WithdrawnDays(at: school.id, from: today, around: day, in: tx), try OrderRules.of(school.id, in: tx),
                 try Portions(school: school, day: day, in: tx, visit), try Complaint.waiting(at: school.id, in: tx), unchecked,
                 try Directory.schoolDays(of: school.id, in: tx).allShifts
             )
         }
         title = visit.tr("Portions to cook")
-        days = Pager.ofMenuDays(visit, day, neighbours)
+        days = Pager.ofMenuDays(visit, day, menus.neighbours)
+        withdrawn = menus.notice(visit)
         now = portions
         livePath = Routes.address("/canteen/kitchen/portions/live", query: ["day": day])
         closesAt = form.field(inputs.closesAt, rules.closesAt)

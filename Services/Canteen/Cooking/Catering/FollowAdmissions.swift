@@ -1,0 +1,86 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+
+/// Withdraws a caterer's menus of coming days on which he is not admitted, and publishes them again when he is (CT-7).
+///
+/// The consumer of a school's changes does this at once. The job catches a publication that raced with such a change, and a change
+/// that came by another way, such as a restore.
+struct FollowAdmissions: ScheduledJob {
+    /// A day that a caterer has published.
+    private struct CateredMenu: Sendable {
+        let school: UUID
+        let day: Day
+        let caterer: UUID
+        let isWithdrawn: Bool
+    }
+
+    static let name: String = "menus outside admissions"
+
+    let context: JobContext
+    var pause: Duration { .seconds(300) }
+
+    /// - Returns: how many days were withdrawn or published again.
+    func round(at now: Date) async throws -> Int {
+        let schools: [UUID] = try await database.read { tx in
+            try Set(Self.stale(at: Directory.openSchools(at: now, in: tx), now: now, in: tx).map(\.school)).sorted()
+        }
+        return try await Round.shareSchools(schools, in: database) { school in
+            try await database.transaction { [outbox] in try Self.run(at: [school], now: now, in: $0, outbox) }
+        }
+    }
+
+    /// - Returns: how many days were withdrawn or published again.
+    @discardableResult
+    static func run(at schools: [UUID], now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {
+        var changed: Int = 0
+        for menu in try stale(at: Directory.schools(schools, in: tx), now: now, in: tx) {
+            // A caterer publishes under the same lock.
+            try CyclicMenu.lock(menu.school, in: tx)
+            if try menu.isWithdrawn ? restore(menu, in: tx, outbox) : withdraw(menu, in: tx, outbox) { changed += 1 }
+        }
+        return changed
+    }
+
+    /// Returns the days after today that are published without an admission, or withdrawn in spite of one, by school and day.
+    private static func stale(at schools: [SchoolRecord], now: Date, in tx: borrowing Transaction) throws -> [CateredMenu] {
+        let records: [UUID: SchoolRecord] = Dictionary(schools.map { ($0.id, $0) }) { $1 }
+        let coming: SQL = "school_id = school.id and day > school.today and caterer_id is not null"
+        let menus: [CateredMenu] = try tx.records(
+            """
+            select school.id, m.day, m.caterer_id, m.is_withdrawn
+            from unnest(\(schools.map(\.id)), \(schools.map { $0.zone.day(of: now) })) as school (id, today)
+            cross join lateral (
+                select day, caterer_id, false as is_withdrawn from menu where \(coming)
+                union all select day, caterer_id, true from withdrawn_menu where \(coming)) m
+            order by school.id, m.day
+            """
+        ) { try CateredMenu(school: $0["id"], day: $0["day"], caterer: $0["caterer_id"], isWithdrawn: $0["is_withdrawn"]) }
+        return menus.filter { records[$0.school]?.admits(caterer: $0.caterer, on: $0.day) == $0.isWithdrawn }
+    }
+
+    private static func withdraw(_ menu: CateredMenu, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
+        let locked: (UUID, Int64)? = try tx.first(
+            """
+            select id, version + 1 from menu where school_id = \(menu.school) and day = \(menu.day) and caterer_id = \(menu.caterer)
+            for update
+            """, as: UUID.self, Int64.self)
+        guard let (id, next) = locked, try !WithdrawMenu.isSold(at: menu.school, on: menu.day, in: tx) else { return false }
+        let meals: [DraftMeal] = try MenuOfDay.meals(school: menu.school, day: menu.day, in: tx).map(DraftMeal.init)
+        try WithdrawMenu.remove(id, as: next, at: menu.school, on: menu.day, keeping: (menu.caterer, meals), in: tx, outbox)
+        return true
+    }
+
+    private static func restore(_ menu: CateredMenu, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
+        let kept: JSON<[DraftMeal]>? = try tx.first(
+            "select meals from withdrawn_menu where school_id = \(menu.school) and day = \(menu.day) and caterer_id = \(menu.caterer)",
+            as: JSON<[DraftMeal]>.self)
+        guard let kept, try ImportMenu.claim(menu.day, at: menu.school, in: tx) else { return false }
+        try ImportMenu.save(menu.day, kept.value.compactMap(\.served), school: menu.school, caterer: menu.caterer, in: tx, outbox: outbox)
+        CanteenNews.ordersChanged.note([menu.school])
+        return true
+    }
+}
