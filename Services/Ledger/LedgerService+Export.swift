@@ -28,7 +28,7 @@ extension LedgerService {
             trip_place trip_refund closing_refund
             charge refund_request desk_day partner_payment partner_conflict partner_cancel register_day register_line
             payment_part top_up_part cash_share cash_deposit
-            meal_decision recharge_request
+            act_decision meal_decision recharge_request
             bank_period bank_debit bank_explanation
             register_decision statement_payment card_payment card_refund card_difference card_advance card_offset
             auto_debit chargeback_reversal

@@ -10,7 +10,7 @@ extension LedgerService {
         "refund_request": .stands("A refund goes to the child's account, and never to the person who asked."),
         "card_payment card_advance card_offset card_refund": .stands("It concerns money that he has paid from his own card."),
         "meal_decision recharge_request desk_owner cash_deposit bank_explanation statement_payment": .isSchools,
-        "opening_list set_aside_payout": .isSchools,
+        "act_decision opening_list set_aside_payout": .isSchools,
         "transfer charge certificate_command": .isDone,
         """
         certificate certificate_cap subsidy desk_day paid_service service_price certificate_regulation certificate_terms closed_month

@@ -35,7 +35,7 @@ extension LedgerService {
             coming_meals compensation compensation_rest correction desk_day desk_keeper desk_owner desk_transfer entry first_shop funding
             funding_budget funding_month funding_movement funding_refund holder_order known_bans known_till lost_payment meal_category
             meal_decision meal_entitlement meal_signers money_holder opening_balance opening_line opening_list organisation_balance
-            closing_refund organisation_entry
+            act_decision closing_refund organisation_entry
             organisation_movement paid_service partner_cancel partner_conflict partner_payment payment_part payout_order provider
             provider_order receipt recharge_request refund_request register_day register_decision register_line register_party
             register_payment rolled_charges school_books school_calendar school_crossing school_shop service_due service_price

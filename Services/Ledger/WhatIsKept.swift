@@ -54,6 +54,7 @@ enum WhatIsKept {
         KeptTable("provider_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
         KeptTable("holder_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
         KeptTable("money_holder", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
+        KeptTable("act_decision", about: [], merely: ["decided_by"], .kept(books)),
         KeptTable("desk_owner", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("cash_deposit", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
         KeptTable("opening_list", about: [], merely: ["sent_by", "decided_by"], .kept(books)),

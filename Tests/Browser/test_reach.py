@@ -56,6 +56,8 @@ UNLINKED = [
      "the pages of /journal/classes/_/, for a subgroup; lists of gradebooks have few of these"),
     ("/ledger/money", {MOTHER}, "home leads to the statement itself"),
     ("/canteen/children/_/purchases", {MOTHER}, "the statement has them"),
+    ("/ledger/desk/schools", {"accountant"}, "/ledger/desk has the figures of one's only school"),
+    ("/identity/schools/_/api-keys", {"accountant"}, "/identity/api-keys is the same page"),
     # A form leads there.
     ("/identity/profile/confirmation", EVERYBODY, "follows registration and the profile's «Подтвердить»"),
     ("/ledger/children/_/auto-top-up/bank", {"guardian", MOTHER}, "follows the form that links a card"),
@@ -81,6 +83,7 @@ UNLINKED = [
     (r"/\w+/protections", EVERYBODY, "once a restore has left protective acts to repeat"),
     ("/ledger/schools/_/lost-payments", STAFF, "once a restore has taken payments away"),
     ("/ledger/schools/_/set-aside", HEADS, "beside a set-aside row of confirmed opening balances"),
+    ("/ledger/schools/_/supplier/disagreements", {"accountant"}, "while an act has meals of days when another caterer was admitted"),
     ("/ledger/desk/bank", {"accountant"}, "once a bank statement is loaded"),
     ("/ledger/caterers/_/statement-lists", {"catererAccountant"}, "once the caterer holds a school's money"),
     ("/journal/schools/_/town-year", {"curator", "director", "organiser"}, "once the education department has entered a calendar"),
@@ -122,7 +125,7 @@ class Routes:
     def __init__(self, demo):
         self.holders = {}
         for service in demo.facts["services"]:
-            document = json.loads(demo.request(demo.opener(), f"/{service}/openapi.json")[1])
+            document = json.loads(demo.request(demo.opener(), f"/{service}/openapi.json?all=1")[1])
             for path, item in document["paths"].items():
                 get = item.get("get", {})
                 answers = get.get("responses", {}).get("200", {}).get("content", {})

@@ -1,4 +1,3 @@
-import Directory
 import Events
 import Foundation
 import Kernel
@@ -16,10 +15,10 @@ struct ContractLinkForm: Inputs {
         let school: UUID = try visit.uuid("school")
         let (id, caterer) = try await visit.formReader().read(inputs.contract, inputs.caterer)
         try await database.transaction { tx in
-            guard let contract = try tx.lockedSupplyTerms(of: school).contract(id) else { throw Problem.notFound }
-            guard contract.caterer != caterer else { return }
-            let admitted: [UUID] = try Directory.school(school, in: tx)?.admissions.map(\.catererID) ?? []
-            if let caterer, !admitted.contains(caterer) {
+            let terms: SupplyTerms = try tx.lockedSupplyTerms(of: school)
+            guard let contract = try terms.contract(id) else { throw Problem.notFound }
+            guard contract.enteredCaterer != caterer else { return }
+            if let caterer, !terms.admissions.contains(where: { $0.catererID == caterer }) {
                 throw FieldErrors(inputs.caterer, visit.tr("Choose a caterer whom the school has admitted."))
             }
             // A school's first contract has no row until something is entered for it.

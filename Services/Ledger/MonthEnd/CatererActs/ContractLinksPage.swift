@@ -30,10 +30,9 @@ struct ContractLinksPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
         let inputs: ContractLinkForm = ContractLinkForm.inputs
-        let (terms, admitted, caterers): (SupplyTerms, [UUID], [SchoolRecord]) = try await database.read { tx in
+        let (terms, caterers): (SupplyTerms, [SchoolRecord]) = try await database.read { tx in
             let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
-            let admitted: [UUID] = try Directory.school(school, in: tx)?.admissions.map(\.catererID) ?? []
-            return (terms, admitted, try Directory.schools(admitted + terms.contracts.compactMap(\.caterer), in: tx))
+            return (terms, try Directory.schools(terms.admissions.map(\.catererID), in: tx))
         }
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let sent: UUID? = form.reader?[inputs.contract]
@@ -44,8 +43,7 @@ struct ContractLinksPage: Page {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = shown.contains { $0.id == sent } ? nil : form.errors[inputs.contract] ?? form.errors[inputs.caterer]
         contracts = shown.map { contract in
-            let offered: [SchoolRecord] = caterers.filter { admitted.contains($0.id) || $0.id == contract.caterer }
-            let entries: [(value: UUID?, title: String)] = offered.map { ($0.id, $0.name) }
+            let entries: [(value: UUID?, title: String)] = caterers.map { ($0.id, $0.name) }
             let choice: Field = form.ifSent(sent == contract.id).field(
                 inputs.caterer, contract.caterer, among: entries, blank: visit.tr("Not linked"), id: "caterer-\(contract.id.text)")
             return Row(

@@ -8,13 +8,13 @@ struct LinkedContract: Sendable {
     let id: UUID
     let school: UUID
 
-    /// - Throws: `Problem.notFound` unless the contract stands, and is linked to the caterer of the path.
+    /// - Throws: `Problem.notFound` unless the contract stands, and its link to the caterer of the path counts.
     init(for visit: Visit, in tx: borrowing Transaction) throws {
         let caterer: UUID = try visit.uuid("caterer")
         let named: UUID?? = visit.query(MealContract.input)
         guard let id = named ?? nil else { throw Problem.notFound }
         let school: UUID? = try tx.first(
-            "select school_id from supply_contract where id = \(id) and caterer_id = \(caterer) and not is_cancelled", as: UUID.self)
+            "select school_id from \(SupplyTerms.links) link where id = \(id) and caterer_id = \(caterer)", as: UUID.self)
         guard let school else { throw Problem.notFound }
         self.id = id
         self.school = school

@@ -19,8 +19,7 @@ struct CloseMealMonth {
 
     enum Refused: Error, Equatable {
         case noBooks
-        case notOver
-        case noSigners
+        case blocked(ClosingObstacle)
         /// The month's total differs from the expected one, and is now this.
         case changed(Money)
     }
@@ -38,10 +37,9 @@ struct CloseMealMonth {
         else { throw Refused.noBooks }
         let firstOpen = try books.lastClosed(in: transaction)?.next
         guard month >= (firstOpen ?? month) else { return }
-        guard month < Month(of: books.zone.day(of: now)) else { throw Refused.notOver }
+        let terms: SupplyTerms = try SupplyTerms(of: school, in: transaction)
         var wording = try MonthWording(of: school, in: transaction)
-        wording.holders = try SupplyTerms(of: school, in: transaction).separateHolders
-        guard wording.signers.isComplete else { throw Refused.noSigners }
+        wording.holders = terms.separateHolders
         var closing = try firstOpen ?? firstMonth(books, in: transaction)
         let classes = try Directory.classes(ofSchool: school, in: transaction).map(\.id)
         let former = try Directory.stays(inClasses: classes, in: transaction).filter { $0.until != nil }
@@ -56,16 +54,22 @@ struct CloseMealMonth {
                 union select account_id from budget_part where school_id = \(school) and month >= \(closing.first)))
             order by id for update
             """)
+        // Contracts wait for the books' lock and sales for the accounts', so the acts are checked as they will be closed.
+        let obstacles: [ClosingObstacle] = ClosingObstacle.all(
+            closing: month, today: books.zone.day(of: now), signers: wording.signers,
+            disagreements: try ActDisagreement.all(under: terms, in: transaction))
+        if let obstacle: ClosingObstacle = obstacles.first { throw Refused.blocked(obstacle) }
         while closing <= month {
             let sums = try books.sums(of: closing, in: transaction)
             let total = sums.map(\.amount).total
             if closing == month, let expected, expected != total { throw Refused.changed(total) }
             try transaction.execute(
                 """
-                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash, cash_shares, subsidies)
+                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash, cash_shares, budgets, subsidies)
                 values (\(school), \(closing.first), \(now), \(by), \(JSON(wording)),
                     \(StaffAndCash.cashSum(where: "school_id = \(school) and month = \(closing.first)")),
                     \(CashShares.sumsByDay(where: "school_id = \(school) and month = \(closing.first)")),
+                    \(MonthBooks.budgetsByDay(where: "school_id = \(school) and month = \(closing.first)")),
                     \(MonthBooks.subsidiesByDay(among: Transaction.monthOfMeals(closing, of: school))))
                 """)
             try PublishMealMonths.tell(closing, of: books, sums: sums, until: now, isClosed: true, in: transaction, outbox)

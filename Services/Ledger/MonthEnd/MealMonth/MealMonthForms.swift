@@ -53,8 +53,7 @@ struct MealMonthForms {
         } catch let refused as CloseMealMonth.Refused {
             switch refused {
             case .noBooks: throw Problem.notFound
-            case .notOver: throw FieldErrors(inputs.month, visit.tr("A month can be closed from %@.", visit.date(month.next.first)))
-            case .noSigners: throw FieldErrors(inputs.month, visit.tr("First say who signs: a closed month keeps their names."))
+            case .blocked(let obstacle): throw FieldErrors(inputs.month, obstacle.words(visit))
             case .changed(let total):
                 throw FieldErrors(
                     inputs.month, visit.tr("The month is not closed: its sum has just changed to %@. Look at it again.", visit.money(total))

@@ -71,9 +71,11 @@ struct MealMonthPage: Page {
     /// The closing step; nil for a viewer who may not close, and for a closed month.
     let closing: Closing?
     let refusal: String?
+    /// Those of this month, and the undecided ones of the earlier months that are closed with it.
+    let disagreements: [DisagreementNotice]
     let documents: [Document]
     let supplier: String?
-    /// The page that links contracts to caterers; only for the director of a school that has admitted or linked one.
+    /// The page that links contracts to caterers; only for the director of a school that has admitted one.
     let catererLinks: String?
     let signersAddress: String
     let closingAddress: String
@@ -98,6 +100,7 @@ extension MealMonthPage {
         /// The months with which the school's first closing may begin; empty once it has closed one.
         var firstMonths: [Month] = []
         let terms: SupplyTerms
+        let disagreements: [ActDisagreement]
         let waitingRefunds: Int
         /// How many accounts have charges that contradict today's facts.
         let differing: Int
@@ -106,12 +109,12 @@ extension MealMonthPage {
             let books = try MonthBooks.of(school, in: transaction)
             sums = try books?.sums(of: month, in: transaction) ?? []
             terms = try SupplyTerms(of: school, in: transaction)
+            disagreements = try ActDisagreement.all(under: terms, in: transaction)
             others = try StaffAndCash.of(school, in: month, transaction)
             closed = try transaction.closedMealMonth(month, of: school)
             signers = try closed?.signers ?? transaction.signers(of: school)
-            let record: SchoolRecord? = try Directory.school(school, in: transaction)
-            name = record?.name ?? ""
-            if record?.admissions.isEmpty == false || terms.contracts.contains(where: { $0.caterer != nil }) {
+            name = terms.schoolName
+            if !terms.admissions.isEmpty {
                 mayLink =
                     try Directory.decide(visit.viewer, .admitCaterers, about: .school(school), on: visit.today, in: transaction)
                     == .allowed
@@ -177,6 +180,8 @@ extension MealMonthPage {
         refusal =
             form.errors[MealMonthForms.month] ?? form.errors[MealMonthForms.closing.kopecks]
             ?? form.errors[MealMonthForms.closing.since]
+        disagreements = read.disagreements.filter { $0.month == shown || $0.month < shown && !$0.isClosed && !$0.isDecided }
+            .map { DisagreementNotice($0, at: id, mayDecide: read.mayClose, visit) }
         isSigningOpen = refusal == nil && form.typed != nil
         closing = isEditable ? Self.closing(of: shown, read, visit) : nil
         documents = Self.documents(of: id, query, visit) + Self.acts(of: shown, read, visit)
@@ -187,19 +192,13 @@ extension MealMonthPage {
     }
 
     private static func closing(of month: Month, _ read: Reading, _ visit: Visit) -> Closing {
-        let obstacle: String? =
-            if month >= Month(of: visit.today) {
-                visit.tr("A month can be closed from %@.", visit.date(month.next.first))
-            } else if !read.signers.isComplete {
-                visit.tr("First say who signs: a closed month keeps their names.")
-            } else {
-                nil
-            }
+        let obstacles: [ClosingObstacle] = ClosingObstacle.all(
+            closing: month, today: visit.today, signers: read.signers, disagreements: read.disagreements)
         let earlier = read.firstOpen.flatMap { $0 < month ? $0 : nil }
         let months: [(value: Month?, title: String)] = read.firstMonths.map { ($0, visit.monthWithYear($0)) }
         let since: Field = FormRenderer(for: visit, typed: nil).field(MealMonthForms.closing.since, read.firstMonths.first, among: months)
         return Closing(
-            obstacle: obstacle, question: visit.tr("Close %@?", visit.monthWithYear(month)),
+            obstacle: obstacles.first?.words(visit), question: visit.tr("Close %@?", visit.monthWithYear(month)),
             earlier: earlier.map { visit.tr("Earlier months are closed with it. The first that is open: %@.", visit.monthWithYear($0)) },
             since: months.count > 1 ? since : nil)
     }

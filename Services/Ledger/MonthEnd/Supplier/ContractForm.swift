@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -33,11 +34,17 @@ struct ContractForm {
                 try checkRepeat(of: party, from: first)
                 if try isFirst(party, from: first, in: tx) { contract = terms.contract(on: first) }
             }
+            if let caterer: UUID = try reader.read(inputs.caterer) {
+                guard terms.admissions.contains(where: { $0.catererID == caterer && first <= $0.last ?? first }) else {
+                    throw FieldErrors(inputs.caterer, visit.tr("Choose a caterer who is admitted on the contract's days."))
+                }
+                contract.enteredCaterer = caterer
+            }
         } else {
             if isAnother {
                 try checkReplacing(in: contract, tx)
-                // The director has linked the contract of the organisation that it named before.
-                contract.caterer = nil
+                // The link was made for the organisation that the contract named before.
+                contract.enteredCaterer = nil
             }
             if let before = contract.startsOn, let startsOn, startsOn != before {
                 guard try !tx.isClosed(before, at: terms.school) else {
@@ -54,7 +61,7 @@ struct ContractForm {
         try tx.execute(
             """
             insert into supply_contract (id, school_id, starts_on, ends_on, caterer_id)
-            values (\(contract.id), \(terms.school), \(contract.startsOn), \(contract.endsOn), \(contract.caterer))
+            values (\(contract.id), \(terms.school), \(contract.startsOn), \(contract.endsOn), \(contract.enteredCaterer))
             on conflict (id) do update set starts_on = excluded.starts_on, ends_on = excluded.ends_on, caterer_id = excluded.caterer_id
             """)
         return contract

@@ -21,6 +21,8 @@ struct PartyForm: Inputs {
         "starts", .tr("First day of meals"), hint: .tr("Earlier meals, with their debts, stay under the previous contract.")
     ).optional
     let endsOn: Input<Day?> = Input.day("ends", .tr("Last day of the contract"), hint: .tr("It may be left empty.")).optional
+    /// The admitted caterer to whom a new contract is linked.
+    let caterer: Input<UUID?> = Input.identifier("caterer-id", .tr("Caterer who reads its acts")).optional
     /// Confirms that another INN corrects a mistake, and names no new supplier.
     let isMistake: Input<Bool> = .tick("mistake")
     /// The payer's КБК, each named `kbk-` and its key in `SupplyParty.expenseCodes`.

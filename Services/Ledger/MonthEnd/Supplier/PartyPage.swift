@@ -1,3 +1,5 @@
+import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -20,6 +22,8 @@ struct PartyPage: Page {
     let warning: String?
     /// The notice shown while the fields hold proposed, unsaved details.
     let proposed: String?
+    /// The warning that a new contract passes the parents' money to its supplier.
+    let passing: String?
     let isNew: Bool
     /// The contract that the form changes; nil for the payer and for a new one.
     let contract: UUID?
@@ -38,15 +42,20 @@ extension PartyPage {
         let form = try await FormRenderer(for: visit, errors: errors)
         let request: FormReader = form.reader ?? visit.queryReader
         let chosen: SupplyParty.Side = isNew ? .supplier : request[inputs.side] ?? .supplier
-        let (terms, lastClosed) = try await database.read { tx in
-            try (SupplyTerms(of: school, in: tx), MonthBooks.of(school, in: tx)?.lastClosed(in: tx))
+        let isOffered: Bool = isNew && request.has(inputs.caterer)
+        let (terms, lastClosed, caterers): (SupplyTerms, Month?, [SchoolRecord]) = try await database.read { tx in
+            let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+            let caterers: [SchoolRecord] = try isOffered ? Directory.schools(terms.admissions.map(\.catererID), in: tx) : []
+            return (terms, try MonthBooks.of(school, in: tx)?.lastClosed(in: tx), caterers)
         }
+        let offered: SchoolRecord? = caterers.first { $0.id == request[inputs.caterer] }
+        let first: Day = (isNew ? request[inputs.startsOn] : nil) ?? visit.today
         let named: MealContract = try terms.contract(request[inputs.contractID]) ?? terms.contract(on: visit.today)
         let edited: MealContract? = isNew || chosen == .payer ? nil : named
         let stored: SupplyParty? = chosen == .payer ? terms.payer : edited?.supplier
         // Payments usually leave the account into which the parents pay.
         let proposal = stored == nil && chosen == .payer ? terms.itself.details.map { SupplyParty(side: .payer, details: $0) } : nil
-        let party = stored ?? proposal
+        let party = stored ?? proposal ?? offered.map { terms.proposedSupplier(for: $0) }
         func address(_ side: SupplyParty.Side) -> String {
             Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["side": side.rawValue])
         }
@@ -76,10 +85,26 @@ extension PartyPage {
         let codes: [Field] = inputs.codes.map { form.field($0, party?.expenseCodes[PartyForm.key(of: $0)]) }
         let ofPayer: [Field] = codes + [form.field(inputs.incomeCode, party?.incomeCode?.rawValue ?? 0)]
         let asksStart: Bool = isNew || isOpen || form.errors[inputs.startsOn] != nil
-        let start: [Field] = asksStart ? [form.field(inputs.startsOn, edited?.startsOn ?? visit.today)] : []
-        fields = start + common + (chosen == .supplier ? ofSupplier : ofPayer)
+        let start: [Field] = asksStart ? [form.field(inputs.startsOn, edited?.startsOn ?? first)] : []
+        let entries: [(value: UUID?, title: String)] = caterers.map { ($0.id, $0.name) }
+        let link: [Field] = isOffered ? [form.field(inputs.caterer, offered?.id, among: entries, blank: visit.tr("Not linked"))] : []
+        fields = start + link + common + (chosen == .supplier ? ofSupplier : ofPayer)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        passing =
+            isNew && terms.holders.kind(on: first) == .supplier
+            ? visit.tr("The supplier holds the parents' money. From the first day, the former one owes all balances to a new one.") : nil
         warning = terms.warningAboutCode(visit)
         proposed = proposal == nil ? nil : visit.tr("Not saved yet: these are the details of the account into which parents pay.")
+    }
+}
+
+extension SupplyTerms {
+    /// Returns a caterer's details from his last contract with the school, without its number; or else only his name.
+    fileprivate func proposedSupplier(for caterer: SchoolRecord) -> SupplyParty {
+        let named: BankParty = BankParty(name: caterer.name, inn: "", kpp: "", account: "", bank: "", city: "", bic: "", correspondent: "")
+        let earlier: SupplyParty? = contracts.last { $0.enteredCaterer == caterer.id }?.supplier
+        var party: SupplyParty = earlier ?? SupplyParty(side: .supplier, details: named)
+        party.contract = ""
+        return party
     }
 }

@@ -15,6 +15,8 @@ struct PaySupplier: Sendable {
         case beyondPaid(Money)
         /// The source is a payment agent, and the school had none.
         case noAgent
+        /// The act waits for the accountant's decision.
+        case undecided(ActDisagreement)
     }
 
     let id: UUID
@@ -52,6 +54,11 @@ struct PaySupplier: Sendable {
             guard amount <= account.paid(from: fund) else { throw Refused.beyondPaid(max(.zero, account.paid(from: fund))) }
             return try tx.post(payment, of: school, by: by, at: now)
         }
+        // An advance settles the contract's oldest debts, so it may pay any of its acts.
+        let undecided: ActDisagreement? = try ActDisagreement.all(under: all.terms, in: tx).first {
+            !$0.isDecided && $0.contract == chosen.id && $0.month == month ?? $0.month
+        }
+        if let undecided { throw Refused.undecided(undecided) }
         guard try !tx.isOrderNumberTaken(number, on: paidOn, at: school, besides: id) else { throw Refused.numberTaken }
         if let month {
             let open: [SupplierAccount.Due] = account.dues.open.filter { $0.month == month }

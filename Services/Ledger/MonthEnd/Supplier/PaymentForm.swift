@@ -44,6 +44,8 @@ struct PaymentForm {
                     "form": visit.tr("This form has recorded another payment: see the list. Send it again for a second one.")
                 ])
             case .numberTaken: throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
+            case .undecided(let disagreement):
+                throw FieldErrors(["form": "\(visit.tr("The payment is not recorded.")) \(disagreement.request(visit))"])
             case .noAgent: throw FieldErrors(inputs.fund, visit.tr("The school had no payment agent then."))
             case .beyondPaid(let paid):
                 throw FieldErrors(inputs.amount, visit.tr("Under this contract this source has paid only %@.", visit.money(paid)))

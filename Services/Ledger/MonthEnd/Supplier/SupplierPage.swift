@@ -47,6 +47,8 @@ struct SupplierPage: Page {
     let term: String
     /// The warning that the contract has run out and has no successor.
     let expired: String?
+    /// Those of the contract that keep its acts from being paid.
+    let disagreements: [DisagreementNotice]
     /// The school's other contracts, each with its debt.
     let otherContracts: [Row]
     let newContract: String
@@ -80,6 +82,20 @@ struct SupplierPage: Page {
 }
 
 extension SupplierPage {
+    private struct Reading: Sendable {
+        let all: SupplierAccounts
+        let number: Int
+        let differing: [BankOrder]
+        let undecided: [ActDisagreement]
+
+        init(of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
+            all = try SupplierAccounts(of: school, in: tx)
+            number = try tx.nextOrderNumber(of: school, on: today)
+            differing = try BankOrder.paidOtherwise(of: school, in: tx)
+            undecided = try ActDisagreement.all(under: all.terms, in: tx).filter { !$0.isDecided }
+        }
+    }
+
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let sentForm = try await FormRenderer(for: visit, errors: errors)
@@ -87,12 +103,8 @@ extension SupplierPage {
         let inputs = PaymentForm.fields
         isReturnOpen = sentForm.reader?.has(inputs.returned) ?? false
         let form: FormRenderer = isReturnOpen ? blank : sentForm
-        let (all, number, differing) = try await database.read { tx in
-            try (
-                SupplierAccounts(of: school, in: tx), tx.nextOrderNumber(of: school, on: visit.today),
-                BankOrder.paidOtherwise(of: school, in: tx)
-            )
-        }
+        let read: Reading = try await database.read { try Reading(of: school, on: visit.today, in: $0) }
+        let all: SupplierAccounts = read.all
         let request: FormReader = sentForm.reader ?? visit.queryReader
         let chosen: MealContract =
             try all.terms.contract(request[inputs.contract]) ?? all.contract(for: request[inputs.month], on: visit.today)
@@ -102,6 +114,8 @@ extension SupplierPage {
         term = [chosen.supplier?.contractTitle ?? "", Self.days(of: chosen, visit)].filter { !$0.isEmpty }.joined(separator: " · ")
         let hasExpired: Bool = chosen.replacedOn == nil && (chosen.endsOn ?? visit.today) < visit.today
         expired = hasExpired ? visit.tr("The contract has run out. Meals stay in its acts until you enter a new one.") : nil
+        disagreements = read.undecided.filter { $0.contract == chosen.id }
+            .map { DisagreementNotice($0, at: school, mayDecide: true, visit) }
         otherContracts = Self.contracts(of: all, besides: chosen, visit)
         newContract = Routes.address("/ledger/schools/{school}/supplier/contracts", school)
         let present: MoneyHolder = all.terms.holder(on: visit.today)
@@ -121,8 +135,9 @@ extension SupplierPage {
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
         acts = Self.acts(of: account, visit) { ActPage.address(school, $0, contract: link) }
-        payments = Self.payments(of: account, differing, at: school, visit)
-        bankDifferences = differing.filter { order in account.payments.contains { $0.id == order.id } }.compactMap { $0.warning(visit) }
+        payments = Self.payments(of: account, read.differing, at: school, visit)
+        bankDifferences = read.differing.filter { order in account.payments.contains { $0.id == order.id } }
+            .compactMap { $0.warning(visit) }
         action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
         token = UUID.v7(at: visit.now).text
         let asked: Month? = visit.queryReader[inputs.month]
@@ -141,7 +156,7 @@ extension SupplierPage {
             form.field(inputs.month, proposed?.month, among: choices + [(nil, visit.tr("Advance, without an act"))]),
             form.field(inputs.fund, proposed?.fund ?? (present.kind == .supplier ? Fund.municipal : Fund.accounts), among: funds),
             form.field(inputs.amount, proposed?.left), form.field(inputs.day, visit.today),
-            form.field(inputs.number, number),
+            form.field(inputs.number, read.number),
         ]
         isFormOpen = form.typed != nil || !ofAct.isEmpty
         alarm = sentForm.errors["form"]

@@ -16,7 +16,7 @@ struct SupplierRoutes {
         let school = RouteSubject.school(parameter: "school")
         let ofAct = MealMonthForms.month.and(MealContract.input)
         book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: ofAct) {
-            try await ActPage(ActPaper.of($0, database), $0)
+            try await ActPage(for: $0, database)
         }
         book.report("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
             try await SupplierStatementPage(SupplierStatement.of($0, database), $0)
@@ -48,7 +48,8 @@ struct SupplierRoutes {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
         let contracts: String = "/ledger/schools/{school}/supplier/contracts"
-        book.page(contracts, .closeMealMonth, about: school, inputs: MealContract.input.and(Input.saved)) {
+        let offer: any Inputs = PartyForm.inputs.caterer.and(PartyForm.inputs.startsOn)
+        book.page(contracts, .closeMealMonth, about: school, inputs: MealContract.input.and(Input.saved).and(offer)) {
             try await PartyPage(for: $0, database, isNew: true)
         }
         book.form(
@@ -59,6 +60,11 @@ struct SupplierRoutes {
             try await ContractForm.cancel($0, database)
         }
         book.askAgain(before: .post, contracts)
+        let disagreements: String = "/ledger/schools/{school}/supplier/disagreements"
+        book.page(disagreements, .closeMealMonth, about: school) { try await DisagreementsPage(for: $0, database) }
+        book.post(disagreements, .closeMealMonth, about: school, inputs: ActDecisionForm.inputs) {
+            try await ActDecisionForm.save($0, database)
+        }
     }
 
     private func addSupplierPayments(to book: inout RouteBook) {

@@ -72,11 +72,13 @@ struct AccountantsQueues {
         lines.append(try recounts(in: tx))
 
         // The month.
+        let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+        lines += try caterers(under: terms, in: tx)
         lines += try MonthsToClose(of: school, before: Month(of: visit.today), in: tx).lines(visit)
 
         // What is still to be paid.
         lines += try payments(in: tx)
-        lines += try holders(counts, in: tx)
+        lines += try holders(counts, under: terms, in: tx)
         lines.append(
             WaitingLine(title: visit.tr("Former staff with money or a debt"), count: counts.formerStaff, address: "/canteen/staff-accounts")
         )
@@ -89,6 +91,19 @@ struct AccountantsQueues {
                 address: Routes.address("/ledger/schools/{school}/certificate-money", school)))
 
         return lines + counts.elsewhere.flatMap { $0.lines(visit) }
+    }
+
+    /// Returns a line for each contract that an admission calls for, and for each admitted caterer whose meals are in another's act.
+    private func caterers(under terms: SupplyTerms, in tx: borrowing Transaction) throws -> [WaitingLine] {
+        let all: [ActDisagreement] = try ActDisagreement.all(under: terms, in: tx)
+        let undecided: [String: [ActDisagreement]] = Dictionary(grouping: all.filter { !$0.isDecided }, by: \.catererName)
+        let acts: [WaitingLine] = undecided.sorted { $0.key < $1.key }.map { name, acts in
+            WaitingLine(
+                title: visit.tr("Another supplier's acts with meals of days when %@ was admitted", name), count: acts.count,
+                address: ActDisagreement.address(at: school))
+        }
+        let offers: [ContractOffer] = try ContractOffer.all(under: terms, all, visit, in: tx)
+        return offers.map { WaitingLine(title: $0.title, count: 1, address: $0.address) } + acts
     }
 
     private func payments(in tx: borrowing Transaction) throws -> [WaitingLine] {
@@ -107,8 +122,7 @@ struct AccountantsQueues {
     }
 
     /// The question about the holder is asked once a school has a supplier or an account for its families' payments.
-    private func holders(_ counts: Counts, in tx: borrowing Transaction) throws -> [WaitingLine] {
-        let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+    private func holders(_ counts: Counts, under terms: SupplyTerms, in tx: borrowing Transaction) throws -> [WaitingLine] {
         let isPaidByAgent: Bool = try tx.supplierPayments(under: terms).contains { $0.dueFrom != nil }
         let mayOwe: Bool = counts.hasCrossingsOrOrders || terms.hasOutsideHolder || isPaidByAgent
         let debts: [HolderDebt] = try mayOwe ? HolderDebt.all(under: terms, on: visit.today, in: tx) : []

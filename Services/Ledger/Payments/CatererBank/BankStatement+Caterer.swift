@@ -10,10 +10,7 @@ extension BankStatement {
     func refusalAsCaterers(at schools: [UUID], in tx: borrowing Transaction) throws -> Sentence? {
         let payees: Set<StatementPayee> = Set(lines.map(\.payee))
         let caterers: [UUID] = try tx.rows(
-            """
-            select distinct caterer_id from supply_contract
-            where school_id = any(\(schools)) and caterer_id is not null and not is_cancelled
-            """, as: UUID.self)
+            "select distinct caterer_id from \(SupplyTerms.links) link where school_id = any(\(schools))", as: UUID.self)
         for caterer in caterers {
             // His accountant can settle nothing at a school whose money he never holds.
             let held: [SupplyTerms] = try HeldSchools(of: caterer, in: tx).terms.filter { schools.contains($0.school) }

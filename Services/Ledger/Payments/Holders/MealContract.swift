@@ -28,7 +28,9 @@ struct MealContract: Sendable, Equatable {
     var replacedOn: Day?
     /// The supplier's details with the contract's number and VAT, oldest first.
     var versions: [PartyVersion] = []
-    /// The caterer to whom the director has linked the contract, and whose office reads its acts (CT-6).
+    /// The caterer to whom the contract is linked, whether or not the link counts. It opens nothing to him.
+    var enteredCaterer: UUID?
+    /// The caterer whose office reads the contract's acts (CT-6); see `SupplyTerms.links`.
     var caterer: UUID?
 
     var supplier: SupplyParty? { versions.last?.party }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -9,8 +10,18 @@ struct SupplyTerms: Sendable {
     /// A day before all records.
     static let beginning: Day = Day(daysSince1970: 0)
 
+    /// `id, school_id, caterer_id`: the contracts whose link to a caterer counts (CT-6). His office has no other right to a school's books.
+    ///
+    /// A link counts while the school has an admission of that caterer, even an ended one.
+    static let links: SQL = """
+        (select linked.id, linked.school_id, linked.caterer_id from supply_contract linked
+        where not linked.is_cancelled and linked.caterer_id is not null
+            and \(Directory.hasAdmitted(caterer: "linked.caterer_id", at: "linked.school_id")))
+        """
+
     let school: UUID
     let schoolName: String
+    let admissions: [CatererAdmission]
     /// Oldest first. A school has its first contract even before the supplier is entered.
     let contracts: [MealContract]
     let holders: [HolderSetting]
@@ -23,19 +34,18 @@ struct SupplyTerms: Sendable {
 
     init(of school: UUID, in tx: borrowing Transaction) throws {
         try self.init(
-            school: school, name: Directory.school(school, in: tx)?.name ?? "", versions: Self.versions(of: [school], in: tx)[school] ?? [],
+            school: school, record: Directory.school(school, in: tx), versions: Self.versions(of: [school], in: tx)[school] ?? [],
             entries: Entry.all(of: [school], in: tx))
     }
 
     /// Returns the terms of the schools that have linked a contract to a caterer, by name. It takes four statements for any number.
     static func all(ofCaterer caterer: UUID, in tx: borrowing Transaction) throws -> [SupplyTerms] {
-        let linked: [UUID] = try tx.rows(
-            "select distinct school_id from supply_contract where caterer_id = \(caterer) and not is_cancelled", as: UUID.self)
+        let linked: [UUID] = try tx.rows("select distinct school_id from \(links) link where caterer_id = \(caterer)", as: UUID.self)
         guard !linked.isEmpty else { return [] }
         let versions: [UUID: [PartyVersion]] = try versions(of: linked, in: tx)
         let entries: [UUID: [Entry]] = try Dictionary(grouping: Entry.all(of: linked, in: tx), by: \.school)
         return try Directory.schools(linked, in: tx).map {
-            SupplyTerms(school: $0.id, name: $0.name, versions: versions[$0.id] ?? [], entries: entries[$0.id] ?? [])
+            SupplyTerms(school: $0.id, record: $0, versions: versions[$0.id] ?? [], entries: entries[$0.id] ?? [])
         }
     }
 
@@ -54,7 +64,7 @@ struct SupplyTerms: Sendable {
         return rows.reduce(into: [:]) { $0[$1.0, default: []].append($1.1) }
     }
 
-    private init(school: UUID, name: String, versions: [PartyVersion], entries: [Entry]) {
+    private init(school: UUID, record: SchoolRecord?, versions: [PartyVersion], entries: [Entry]) {
         var rows: [(UUID, Day?, Day?, String?)] = entries.compactMap(\.contract)
         if rows.first?.0 != school { rows.insert((school, nil, nil, nil), at: 0) }
         let suppliers: [PartyVersion] = versions.filter { $0.party.side == .supplier }
@@ -65,12 +75,15 @@ struct SupplyTerms: Sendable {
                 if let named = version.contract { return named == id }
                 return formerINN == nil ? id == school : formerINN == version.party.details.inn
             }
-            let caterer: UUID? = entries.first { $0.contract?.0 == id }?.caterer
-            return MealContract(id: id, startsOn: startsOn, endsOn: endsOn, replacedOn: next, versions: own, caterer: caterer)
+            let entry: Entry? = entries.first { $0.contract?.0 == id }
+            return MealContract(
+                id: id, startsOn: startsOn, endsOn: endsOn, replacedOn: next, versions: own, enteredCaterer: entry?.caterer,
+                caterer: entry?.isLinked == true ? entry?.caterer : nil)
         }
         self.school = school
         self.suppliers = suppliers
-        schoolName = name
+        schoolName = record?.name ?? ""
+        admissions = record?.admissions ?? []
         payers = versions.filter { $0.party.side == .payer }
         holders = entries.compactMap(\.holder)
         paidInto = entries.compactMap(\.bank).first.map {
@@ -154,6 +167,7 @@ extension SupplyTerms {
     private struct Entry: Record {
         let school: UUID
         let caterer: UUID?
+        let isLinked: Bool
         var contract: (UUID, Day?, Day?, String?)?
         var holder: HolderSetting?
         var bank: BankDetails?
@@ -161,6 +175,7 @@ extension SupplyTerms {
         init(row: DatabaseRow) throws {
             school = try row["school_id"]
             caterer = try row["caterer_id"]
+            isLinked = try row["is_linked"]
             switch try row["part", as: String.self] {
             case "contract":
                 contract = try (
@@ -180,7 +195,8 @@ extension SupplyTerms {
         static func all(of schools: [UUID], in tx: borrowing Transaction) throws -> [Entry] {
             try tx.records(
                 """
-                select e.*, b.payee, b.account, b.bank, b.bic, b.correspondent, b.inn, b.kpp, b.encoding, b.kbk, b.oktmo
+                select e.*, b.payee, b.account, b.bank, b.bic, b.correspondent, b.inn, b.kpp, b.encoding, b.kbk, b.oktmo,
+                    e.caterer_id is not null and exists (select from \(SupplyTerms.links) link where link.id = e.id offset 0) as is_linked
                 from (
                     select 'contract' as part, school_id, id, starts_on, ends_on, former_inn, caterer_id, null as kind, null as agent
                     from supply_contract where school_id = any(\(schools)) and not is_cancelled

@@ -237,7 +237,8 @@ struct ListedPayment: Sendable, Equatable {
                     and not exists (select from supplier_payment r where r.reverses = o.id offset 0) offset 0) as pays_supplier,
                 l.account_number = '' and coalesce(s.payer_inn, '') <> '' and exists (
                     select from opening_list o
-                    where o.school_id = any(l.school_id || array(select school_id from supply_contract where caterer_id = l.school_id))
+                    where o.school_id = any(l.school_id || array(
+                            select school_id from \(SupplyTerms.links) link where caterer_id = l.school_id))
                         and o.is_confirmed and o.operator ->> 'inn' = s.payer_inn offset 0) as is_from_former_operator,
                 array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
                 exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,

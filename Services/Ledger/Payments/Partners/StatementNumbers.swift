@@ -163,6 +163,7 @@ struct StatementNumbers {
             day = any(\(days)) and (partner_id = \(partner) or school_id = \(school)::uuid
                 or account_number = any(\(accounts)))
             """
+        // A link that does not count is taken too: a payment that was credited under it must not be credited again.
         let sharers: SQL = """
             select unnest(array[c.school_id, c.caterer_id]) from supply_contract c
             where not c.is_cancelled and c.caterer_id in (

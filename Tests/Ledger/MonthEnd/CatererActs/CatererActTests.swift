@@ -208,7 +208,8 @@ private struct Debts: Decodable {
                 let ids: [UUID] = (1...count).map { _ in .v7() }
                 let month: Day = school.october.first
                 try await school.database.transaction { tx in
-                    try Directory.apply(ids.map { Told(Office.place($0, "Лицей")) }, in: tx)
+                    let admission: CatererAdmission = CatererAdmission(catererID: office.caterer, first: month)
+                    try Directory.apply(ids.map { Told(Office.place($0, "Лицей", admissions: [admission])) }, in: tx)
                     for id in ids { try tx.openBooks(of: id, version: 1, zone: .moscow, at: school.now) }
                     try tx.pipeline([
                         """

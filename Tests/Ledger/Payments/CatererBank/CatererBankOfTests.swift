@@ -72,10 +72,17 @@ struct CatererBankOfTests: Sendable {
         }
     }
 
+    /// Enters a school that has always admitted him.
+    func admit(at school: UUID, named name: String, in tx: borrowing Transaction) throws {
+        let told: SchoolChanged = SchoolChanged(
+            schoolID: school, version: 1, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [],
+            admissions: [CatererAdmission(catererID: caterer, first: SupplyTerms.beginning)])
+        try Directory.apply([Told(told)], in: tx)
+    }
+
     /// Makes him the supplier of a school, and the holder of its money from the beginning.
     func link(_ school: UUID, named name: String, in tx: borrowing Transaction) throws {
-        let told = SchoolChanged(schoolID: school, version: 1, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [])
-        try Directory.apply([Told(told)], in: tx)
+        try admit(at: school, named: name, in: tx)
         try tx.execute("insert into supply_contract (id, school_id, caterer_id) values (\(school), \(school), \(caterer))")
         try tx.execute(
             """

@@ -79,8 +79,7 @@ import Testing
             let school: UUID = .v7()
             try await bank.open()
             try await bank.database.transaction { tx in
-                let told = SchoolChanged(schoolID: school, version: 1, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [])
-                try Directory.apply([Told(told)], in: tx)
+                try bank.admit(at: school, named: "Лицей", in: tx)
                 try tx.openBooks(of: school, version: 1, zone: .moscow, at: bank.home.now)
                 try tx.execute("insert into supply_contract (id, school_id, caterer_id) values (\(school), \(school), \(bank.caterer))")
                 for (side, inn, contract) in [("supplier", Self.catererINN, school), ("payer", Self.payerINN, nil)]

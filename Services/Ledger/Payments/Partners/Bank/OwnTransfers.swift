@@ -49,7 +49,7 @@ struct OwnTransfers {
     static func claimStored(
         forOrderOf day: Day, to school: UUID, by person: UUID, in tx: borrowing Transaction, at now: Date
     ) throws {
-        let caterers: SQL = "array(select caterer_id from supply_contract where school_id = \(school) and not is_cancelled)"
+        let caterers: SQL = "array(select caterer_id from \(SupplyTerms.links) link where school_id = \(school))"
         let stored: [(StatementNumbers.Key, BankStatement.Line)] = try tx.records(
             """
             select s.partner_id, s.number, s.document, s.day, s.dated, s.account_number, s.amount, coalesce(s.purpose, '') as purpose,
@@ -119,7 +119,7 @@ struct OwnTransfers {
         let accounts: [String] = Array(Set(lines.map(\.payee.account)))
         let reach: SQL = schools.map { "other_school_id = any(\($0))" } ?? "payee ->> 'account' = any(\(accounts))"
         // A caterer is also paid by schools whose parents' money he does not hold.
-        let customers: SQL = "array(select school_id from supply_contract where caterer_id = \(bringer.school)::uuid and not is_cancelled)"
+        let customers: SQL = "array(select school_id from \(SupplyTerms.links) link where caterer_id = \(bringer.school)::uuid)"
         let paying: SQL =
             schools.map { "school_id = any(\($0)::uuid[] || \(customers))" } ?? "payee #>> '{details,account}' = any(\(accounts))"
         return try tx.records(
