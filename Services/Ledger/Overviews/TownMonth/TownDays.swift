@@ -18,6 +18,7 @@ struct TownDays: Sendable {
 
     /// Reads all schools by the same number of statements, however many there are (CT-8).
     init(_ figure: TownFigure, in tx: borrowing Transaction) throws {
+        try figure.allowTime(in: tx)
         var bySchool: [UUID: BudgetReport.Figures] = [:]
         var byDay: [Day: BudgetReport.Figures] = [:]
         var whole: BudgetReport.Figures = BudgetReport.Figures([])

@@ -8,7 +8,7 @@ extension TownFigure {
     static let mostMonths: Int = 12
 
     static let lastMonth: Input<Month> = Input.month("to").checked(.tr("Choose one.")) { month, _ in month.year >= 2000 }
-    private static let schoolInput: Input<UUID> = .identifier("school")
+    private static let schoolInput: Input<UUID> = .identifier("of-school")
     private static let partInput: Input<Part> = .choice("part", of: Part.allCases)
     private static let budgetInput: Input<MealBudget> = .choice("budget", of: MealBudget.allCases)
     private static let gradesInput: Input<BudgetReport.Grades> = .choice("grades", of: BudgetReport.Grades.allCases)
@@ -47,8 +47,8 @@ extension TownFigure {
         Routes.address(
             "/ledger/municipalities/{municipality}/month/days", town,
             query: [
-                "month": months.lowerBound.iso, "to": lastOfSeveral, "school": school, "part": part?.rawValue, "budget": budget?.rawValue,
-                "grades": grades?.rawValue, "category": title,
+                "month": months.lowerBound.iso, "to": lastOfSeveral, "of-school": school, "part": part?.rawValue,
+                "budget": budget?.rawValue, "grades": grades?.rawValue, "category": title,
             ])
     }
 

@@ -29,6 +29,11 @@ struct TownFigure: Sendable {
 
     var days: ClosedRange<Day> { months.lowerBound.first...months.upperBound.last }
 
+    /// Lets the transaction's statements run longer if they read several months.
+    func allowTime(in tx: borrowing Transaction) throws {
+        if months.all.count > 1 { try tx.setStatementTimeout(.seconds(30 * months.all.count)) }
+    }
+
     /// A subquery with the columns of `BudgetReport.entries`, and `school_id`, `month` (of the report) and `title`.
     var entries: SQL {
         var all: SQL = entries(in: months.lowerBound)

@@ -73,6 +73,7 @@ extension TownMonth {
     /// Reads all schools by the same number of statements, however many there are (CT-8).
     init(of id: UUID, months: ClosedRange<Month>, in tx: borrowing Transaction) throws {
         let whole: TownFigure = TownFigure(town: id, months: months)
+        try whole.allowTime(in: tx)
         let sums: [UUID?: [Sum]] = try Dictionary(grouping: Self.sums(of: whole, in: tx), by: \.school)
         let expected: [SchoolRecord] = try Directory.teachingSchools(ofMunicipality: id, during: whole.days, in: tx).filter { school in
             school.days(of: whole).contains { !school.isClosed(on: $0.lowerBound) }
