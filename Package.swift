@@ -153,7 +153,7 @@ let sharedModules: [Target] = [
         ],
         resources: [.copy("Migrations")]),
     .shared(
-        "Directory", ["Kernel", "Events", "Postgres", "Messaging", .logging],
+        "Directory", ["Kernel", "Events", "Postgres", "Messaging", .logging, .crypto],
         resources: [
             .copy("Migrations"), .copy("keep_roles.sql"), .copy("keep_stays.sql"), .copy("rebuild_stays.sql"), .copy("stay_with_grade.sql"),
             .copy("protective_act_named.sql"), .copy("is_reapplying_protection.sql"),
@@ -241,6 +241,7 @@ let executables: [Target] = [
             "Purchases/Charging/charge_counted", "Purchases/Charging/charge_still_counted",
             "Purchases/Charging/decide_charge", "Purchases/Charging/decide_charges", "Purchases/Charging/keep_charge_ended",
             "Purchases/Charging/post_charge", "Purchases/Charging/withdraw_charges", "Purchases/Charging/budget_parts",
+            "Purchases/Charging/fill_paying_budget", "PupilAccounts/Categories/dated_rates",
             "Purchases/Charging/meal_line", "Purchases/Charging/note_meal_transfer", "Purchases/Charging/open_month",
             "CashOffice/Desk/keep_desk_day_closed", "CashOffice/Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
             "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended", "PupilAccounts/Moves/note_crossing",
@@ -248,7 +249,8 @@ let executables: [Target] = [
             "Overviews/LostPayments/lost_payment_account",
         ]),
     .service(
-        "Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled", "record_protections"]),
+        "Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto],
+        functions: ["Diners/Categories/dated_rate", "Diners/Categories/entitled", "record_protections"]),
     .service(
         "Access", ["Curl", "Lists", "Spreadsheet", "Tables", .crypto],
         functions: ["Turnstiles/Gates/Lists/note_list_change", "record_protections"]),

@@ -30,6 +30,7 @@ extension Directory {
         switch act.kind {
         case "copy-of-rights": try narrowRights(by: act, in: tx)
         case "copy-of-school": try narrowSchool(by: act, in: tx)
+        case "copy-of-api-key": try narrowKey(by: act, in: tx)
         case "copy-of-erased-name":
             try tx.execute(
                 """

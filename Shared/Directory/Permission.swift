@@ -390,6 +390,11 @@ extension Permission {
     /// Enter, invite, appoint and dismiss the people of a caterer.
     public static let keepCatererStaff: Permission = Permission("keepCatererStaff", wholeSchool: [.catererManager])
 
+    /// Issue and revoke the API keys of a school or municipality, and admit another school's key.
+    public static let issueAPIKeys: Permission = Permission("issueAPIKeys", wholeSchool: [.director, .authorisedBody])
+    /// See the API keys, and grant them the scopes that ``APIScope/mayBeGranted(by:at:)`` allows.
+    public static let grantAPIScopes: Permission = Permission("grantAPIScopes", wholeSchool: [.director, .accountant, .authorisedBody])
+
     /// All of them: the tests walk it, so a new one is put here too.
     public static let all: [Permission] = [
         seeDiary, seeMarks, seeRemarks, seeAttendance, seeMeals, seePurchases, seeMoney, setLimit, topUpByCard, moveMoney, takeMoneyOut,
@@ -418,7 +423,7 @@ extension Permission {
         announceVisitors, seeSchoolToday, seeSchoolNeeds,
         keepOrders, changeYear, keepArchive, exportSchool,
         keepCertificates, setCertificateTerms, seeCertificateMoney, seeOwnCertificateRegister, keepMunicipalStaff,
-        payCertificates,
+        payCertificates, issueAPIKeys, grantAPIScopes,
         seePupilPage, seeClassPage, seeTeacherPage, correctContacts,
         seeDepartment, setTownRules, admitCaterers, runCatering, seeCatererActs, keepCatererBank, keepCatererStaff,
     ]

@@ -1,4 +1,4 @@
--- revision 1
+-- revision 2
 -- The service's copy of Identity's acts. Each subject has one row, with the latest state; a new restriction gives it a new id.
 create or replace function record_copied_protection() returns trigger language plpgsql set search_path from current as $$
 declare
@@ -20,6 +20,11 @@ begin
         facts := to_jsonb(new) - 'contacts';
         is_narrowed := new.closed_on is not null and new.closed_on is distinct from old.closed_on
             or old.admissions is not null and new.admissions is distinct from old.admissions;
+    when 'directory_api_key' then
+        act := 'copy-of-api-key';
+        who := null;
+        facts := to_jsonb(new);
+        is_narrowed := new.ended > old.ended or new.last_day < old.last_day or not new.admissions @> old.admissions;
     when 'directory_person' then
         act := 'copy-of-erased-name';
         facts := jsonb_build_object('epoch', new.epoch, 'version', new.version);
@@ -45,5 +50,8 @@ create or replace trigger protects after update on directory_rights for each row
     execute function record_copied_protection();
 create or replace trigger protects after update on directory_school for each row
     when ((old.closed_on, old.admissions) is distinct from (new.closed_on, new.admissions)) execute function record_copied_protection();
+create or replace trigger protects after update on directory_api_key for each row
+    when ((old.ended, old.last_day, old.admissions) is distinct from (new.ended, new.last_day, new.admissions))
+    execute function record_copied_protection();
 create or replace trigger protects after update on directory_person for each row
     when ((old.surname = '—') <> (new.surname = '—')) execute function record_copied_protection();

@@ -23,6 +23,7 @@ public enum EventCatalogue {
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
                 PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
                 StudyCertificateReady.self, ParentRightsEnded.self, SchoolClosingPreviewed.self, ListedPhoneChanged.self,
+                APIKeyChanged.self,
             ]),
         Publisher(
             service: "ledger",
@@ -82,6 +83,9 @@ public enum EventCatalogue {
         CommandRoute(command: RegisterCertificate.self, senders: ["identity"], receiver: "ledger"),
         CommandRoute(
             command: RecordLooks.self, senders: ["identity", "ledger", "canteen", "access", "journal", "notifier"],
+            receiver: "identity"),
+        CommandRoute(
+            command: RecordAPIKeyUse.self, senders: ["identity", "ledger", "canteen", "access", "journal", "notifier"],
             receiver: "identity"),
         CommandRoute(
             command: RecordExport.self, senders: ["ledger", "canteen", "access", "journal", "notifier"],
@@ -165,7 +169,7 @@ public enum EventCatalogue {
 
     private static let people: [any Event.Type] = [
         SchoolChanged.self, ClassChanged.self, PersonChanged.self, PupilChanged.self, RightsChanged.self,
-        SigningKeyChanged.self, SessionEnded.self, SchoolDaysChanged.self,
+        SigningKeyChanged.self, SessionEnded.self, SchoolDaysChanged.self, APIKeyChanged.self,
     ]
 
     /// Every fact, by publisher, then every command.

@@ -15,7 +15,7 @@ import Testing
     func reach() {
         let own: Set<Permission> = [
             .keepCertificates, .setCertificateTerms, .seeCertificateMoney, .payCertificates, .keepMunicipalStaff,
-            .seeDepartment, .setTownRules,
+            .seeDepartment, .setTownRules, .issueAPIKeys, .grantAPIScopes,
         ]
         check(Role.ofMunicipalities, open: own)
     }

@@ -27,6 +27,7 @@ def of_directory(service: str) -> list[Copy]:
         same("class", "school_id, grade, letter, ended", "id, {} from identity.class"),
         same("pupil", "school_id, class_id, account_number, pupil_code, ended", "person_id, {} from identity.pupil"),
         same("signing_key", "public_key, ended", "id, {} from identity.signing_key"),
+        same("api_key", "secret_hash, last_day, admissions, ended", "id, {} from identity.directory_api_key"),
         Copy(f"{service}.directory_rights", "id, version", "id, rights_number from identity.person"),
         same("rights", "roles, children, pickup_restrictions, ended", "id, {} from identity.directory_rights"),
         Copy(f"{service}.directory_school_days", "id, days", "school_id, days from journal.school_days"),
