@@ -116,6 +116,7 @@ struct JournalRoutes {
         AttendanceRoutes.add(to: &book, database, outbox, pages)
         SchoolTodayRoutes.add(to: &book, database)
         DepartmentRoutes.add(to: &book, database)
+        JournalAPI.add(to: &book)
         RemindTeachers.add(to: &book, database, outbox)
         StatisticsRoutes.add(to: &book, database, pages)
         ClubRoutes.add(to: &book, database, outbox)
@@ -135,6 +136,7 @@ struct JournalRoutes {
             before: .get, "/journal/schools/{school}/export/oneroster.zip", "/journal/schools/{school}/export/tables.zip",
             "/journal/schools/{school}/archive/year.zip")
         book.askAgain(before: .post, "/journal/schools/{school}/archive/removal")
+        book.promise(.post, "/journal/children/{child}/absence")
         return book
     }
 }

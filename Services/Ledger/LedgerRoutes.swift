@@ -65,6 +65,7 @@ struct LedgerRoutes {
         book.page("/ledger/desk/debts", .topUpAtDesk, about: .anySchool, inputs: AccountSearch.input.and(LatestRows.page)) {
             try await DebtsPage(for: $0, database)
         }
+        book.page("/ledger/desk/schools", .topUpAtDesk, about: .anySchool) { try await AccountantsSchoolsPage(for: $0, database) }
         book.kiosk("/ledger/kiosk") { try await KioskBalancePage(for: $0, $1, database) }
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)
@@ -82,6 +83,8 @@ struct LedgerRoutes {
         RecountRoutes(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         TownMonthRoutes(database: database).add(to: &book)
+        MoneyAPI.add(to: &book)
+        SchoolFreeMeals.add(to: &book)
         LostPaymentsForm.addRoutes(to: &book, database, outbox)
         FundingRoutes(database: database).add(to: &book)
         addDeskDays(to: &book)
@@ -104,6 +107,8 @@ struct LedgerRoutes {
         let fields: PartnerDoor.Fields = PartnerDoor.Fields()
         book.open(.get, "/ledger/partners/{partner}", inputs: fields) { try await door.answer($0) }
         book.open(.post, "/ledger/partners/{partner}", inputs: fields.and(fields.inQuery)) { try await door.answer($0) }
+        book.promise(.get, "/ledger/partners/{partner}")
+        book.promise(.post, "/ledger/partners/{partner}")
     }
 
     /// Receipts for cash, to print and to reverse (AC-04).
@@ -206,5 +211,6 @@ struct LedgerRoutes {
             try await cards.show($0)
         }
         book.open(.post, "/ledger/acquiring/notifications") { try await cards.hear($0) }
+        book.promise(.post, "/ledger/acquiring/notifications")
     }
 }

@@ -33,6 +33,8 @@ public struct RouteBook: Sendable {
         case device(@Sendable (String) async throws -> PresentedDevice?)
         /// A pupil at a registered terminal, by a ``KioskToken``: these routes and no others.
         case kiosk
+        /// A program with an API key that has the scope.
+        case key(APIScope)
     }
 
     public struct Route: Sendable {
@@ -52,6 +54,8 @@ public struct RouteBook: Sendable {
         var notice: (@Sendable (Visit) async throws -> FirstPageNotice?)?
         /// Whether it waits for its reader's turn.
         var isHeavy = false
+        /// Whether programs may rely on it, so that the public OpenAPI document lists it.
+        var isPromised: Bool = false
         /// Returns whether a request is about a long list, and is therefore answered in the background.
         var isLong: (@Sendable (Visit) async throws -> Bool)? = nil
         /// Whether it sends what another route has answered, and has logged if that is a file.
@@ -72,6 +76,7 @@ public struct RouteBook: Sendable {
     enum Act: Sendable {
         case answer(@Sendable (Visit) async throws -> Answer)
         case live(@Sendable (Visit) async throws -> AsyncStream<ServerEvent>)
+        case list(APIList)
     }
 
     /// Writes into the school's log that a file has left, or asks Identity to.
@@ -175,6 +180,7 @@ public struct RouteBook: Sendable {
         _ act: @escaping @Sendable (Visit) async throws -> Answer
     ) {
         add(method, path, .device(find), inputs, act)
+        routes[routes.count - 1].isPromised = true
     }
 
     /// A page of the terminal's cabinet (AC-15, AC-19): about the pupil of the token, without names (ID-33).

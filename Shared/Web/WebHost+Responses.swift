@@ -147,14 +147,16 @@ extension WebHost {
     func failure(_ error: any Error, _ visit: Visit, outside: Visit, _ route: RouteBook.Route) -> Response {
         guard let problem: Problem = error as? Problem else {
             logger.error("a request failed", metadata: ["path": "\(route.loggedPath(of: visit))", "error": "\(error)"])
-            let isAway: Bool = (error as? PostgresError)?.isConnectionLost == true || error is PoolExhausted
-            return problemResponse(isAway ? .unavailable : .failed, visit)
+            return problemResponse(Self.isOutage(error) ? .unavailable : .failed, visit)
         }
         if problem.status == .notFound, visit.device == nil { return notFound(outside) }
         var response: Response = problemResponse(problem, visit)
         if route.isHeavy, problem.status == .tooManyRequests { response.headers[.retryAfter] = "60" }
         return response
     }
+
+    /// Returns whether an error means that the database is away or overloaded, so that the request is worth repeating.
+    static func isOutage(_ error: any Error) -> Bool { (error as? PostgresError)?.isConnectionLost == true || error is PoolExhausted }
 
     /// What went wrong: a page for a person, `problem+json` (RFC 9457) for a program.
     ///
@@ -205,7 +207,7 @@ extension WebHost {
             + "media-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
 
     /// What every answer says: nothing runs here but our own files, nobody frames us, nothing is kept on the way.
-    private static func guardHeaders(_ headers: inout HTTPFields) {
+    static func guardHeaders(_ headers: inout HTTPFields) {
         headers[fields: .contentSecurityPolicy] = [policy]
         headers[.xContentTypeOptions] = "nosniff"
         headers[.referrerPolicy] = "same-origin"
@@ -213,7 +215,7 @@ extension WebHost {
         headers[.vary] = "Accept, Cookie, Accept-Language"
     }
 
-    private static var encoder: JSONEncoder {
+    static var encoder: JSONEncoder {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         encoder.dateEncodingStrategy = .custom { date, encoder in

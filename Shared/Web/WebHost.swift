@@ -1,5 +1,5 @@
 import Directory
-import Events
+public import Events
 public import Foundation
 import HTTPTypes
 public import Hummingbird
@@ -31,6 +31,8 @@ public struct WebHost: Sendable {
     private let heartbeat: Duration
     let streams: LiveStreamLimit
     private let looks: (@Sendable (Look) -> Void)?
+    let keyUses: (@Sendable (APIKeyUse) -> Void)?
+    var keyLimit: KeyRateLimit = KeyRateLimit()
     let schools = SchoolCache()
     let turns: Turns
     let backgroundTurns: Turns
@@ -43,10 +45,11 @@ public struct WebHost: Sendable {
     ///   - heartbeat: how often a live stream says that it is still there.
     ///   - looks: hears of every allowed look of staff and second adults at a child (BY-10). It is called while the answer waits,
     ///     so it only notes.
+    ///   - keyUses: hears of every answered request of an API key, and likewise only notes it.
     public init(
         pages: Pages, database: Database, publicAddress: String, logger: Logger, maximumStreams: Int = .max,
         clock: @escaping @Sendable () -> Date = { Date() }, heartbeat: Duration = .seconds(15),
-        looks: (@Sendable (Look) -> Void)? = nil
+        looks: (@Sendable (Look) -> Void)? = nil, keyUses: (@Sendable (APIKeyUse) -> Void)? = nil
     ) {
         self.pages = pages
         self.database = database
@@ -59,6 +62,7 @@ public struct WebHost: Sendable {
         self.heartbeat = heartbeat
         streams = LiveStreamLimit(maximum: maximumStreams)
         self.looks = looks
+        self.keyUses = keyUses
     }
 
     /// Puts every route of a book, its assets and the answer for everything else on a router.
@@ -73,8 +77,10 @@ public struct WebHost: Sendable {
                 return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: asset.data)))
             }
         }
-        let document = ServedDocument { OpenAPIDocument(book, publicAddress: publicAddress) }
-        router.read(RouterPath("\(book.prefix)/openapi.json")) { _, _ in
+        let promised: ServedDocument = ServedDocument { OpenAPIDocument(book, publicAddress: publicAddress) }
+        let full: ServedDocument = ServedDocument { OpenAPIDocument(book, publicAddress: publicAddress, isFull: true) }
+        router.read(RouterPath("\(book.prefix)/openapi.json")) { request, _ in
+            let document: ServedDocument = request.uri.query == "all=1" ? full : promised
             var headers: HTTPFields = [.contentType: "application/json; charset=utf-8", .cacheControl: "no-cache"]
             headers[.xContentTypeOptions] = "nosniff"
             return Response(status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: document.json)))
@@ -102,6 +108,10 @@ public struct WebHost: Sendable {
             }
         }
         for route in book.routes.map({ $0.auditingInputs(logger) }) {
+            if let list: APIList = route.api {
+                register(list, at: route.path, on: router)
+                continue
+            }
             let refused = route.method == .get ? refusals[route.path] : nil
             let deferred: RouteBook.Route? = route.method == .get ? deferring[route.path] : nil
             let files = route.again == nil ? [] : RouteInputs(of: route).files
@@ -186,6 +196,7 @@ public struct WebHost: Sendable {
                 }
                 visit = outline(request, parameters, now, body: body, device: device, isProgram: true)
                 outside = visit
+            case .key: preconditionFailure("the API's routes are registered apart")
             case .kiosk:
                 guard let found = try await guest(of: request) else { return kioskClosed(visit) }
                 visit = outline(
@@ -276,6 +287,7 @@ public struct WebHost: Sendable {
                 // A family's page shows its children; a redirection shows nobody.
                 if answer.status.kind == .successful { looked?() }
                 return try await deliver(answer, to: visit, route)
+            case .list: preconditionFailure("the API's routes are registered apart")
             case .live(let events):
                 // Nobody would read the stream, and so nobody would end it.
                 if request.method == .head {
@@ -404,6 +416,7 @@ public struct WebHost: Sendable {
     }
 
     func notFound(_ request: Request) async -> Response {
+        if request.uri.path.split(separator: "/").dropFirst().first == "api" { return APIProblem.notFound.response }
         let (now, token) = (clock(), try? await token(of: request))
         return notFound(outline(request, Parameters(), now, token: token, schools: await home(of: token, now)))
     }

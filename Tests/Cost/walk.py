@@ -66,8 +66,9 @@ class Walk:
         child, school_class, school, surname = demo.ask(
             "select u.person_id, u.class_id, u.school_id, p.surname from identity.pupil u join identity.person p on p.id = u.person_id"
             f" where p.roster_number = '{demo.facts['family'][0]}'")[0]
-        paths = {path: methods["get"] for service in demo.facts["services"]
-                 for path, methods in json.loads(demo.run(service, "openapi"))["paths"].items() if "get" in methods}
+        documents = [json.loads(demo.request(demo.opener(), f"/{service}/openapi.json?all=1")[1]) for service in demo.facts["services"]]
+        paths = {path: methods["get"] for document in documents
+                 for path, methods in document["paths"].items() if "get" in methods and "/api/v1/" not in path}
         # A word in a path outranks a value.
         self.routes = [(route, re.compile(re.sub(r"\\\{\w+\\\}", "[^/]+", re.escape(route))))
                        for route in sorted(paths, key=lambda route: route.count("{"))]

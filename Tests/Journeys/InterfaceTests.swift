@@ -25,10 +25,11 @@ import Web
     private func read<S: SchoolService>(_ service: S.Type) async throws {
         let parts = try await S.parts(database: TestDatabase.current.database)
         let app = Application(router: try S.router(parts))
-        let data = try await app.test(.router) { client in
-            let response = try await client.execute(uri: "/\(S.name)/openapi.json", method: .get)
-            #expect(response.status == .ok)
-            return Data(response.body.readableBytesView)
+        let (data, promised) = try await app.test(.router) { client in
+            let full = try await client.execute(uri: "/\(S.name)/openapi.json?all=1", method: .get)
+            let promised = try await client.execute(uri: "/\(S.name)/openapi.json", method: .get)
+            expectEqual([full.status, promised.status], [.ok, .ok])
+            return (Data(full.body.readableBytesView), Data(promised.body.readableBytesView))
         }
         let document = try #require(try JSONSerialization.jsonObject(with: data) as? [String: Any])
         let paths = try #require(document["paths"] as? [String: [String: Any]])
@@ -37,9 +38,11 @@ import Web
         }
         let file = FileManager.default.temporaryDirectory.appending(path: "openapi-\(S.name)-\(UUID().uuidString).json")
         try data.write(to: file)
-        defer { try? FileManager.default.removeItem(at: file) }
+        let promisedFile: URL = file.appendingPathExtension("promised.json")
+        try promised.write(to: promisedFile)
+        defer { for one in [file, promisedFile] { try? FileManager.default.removeItem(at: one) } }
         let check = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "validate_openapi.py").path
-        let (end, said) = try await ChildProcess.outcome(try TestServers.python, [check, file.path])
+        let (end, said) = try await ChildProcess.outcome(try TestServers.python, [check, file.path, promisedFile.path])
         #expect(end == .exited(0), "\(said)")
     }
 }

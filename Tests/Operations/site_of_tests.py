@@ -97,4 +97,4 @@ class Site:
         eventually("all queues are empty", is_calm, 1800)
 
     def openapi(self) -> list[dict]:
-        return [json.loads(self.demo.run(service, "openapi")) for service in SERVICES]
+        return [json.loads(self.demo.run(service, "openapi", "--all")) for service in SERVICES]

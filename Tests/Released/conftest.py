@@ -83,5 +83,5 @@ def installation(opened: StoredData) -> Installation:
 
 @pytest.fixture(scope="session")
 def documents(opened: StoredData) -> list[dict[str, Any]]:
-    """Today's OpenAPI documents."""
-    return [json.loads(opened.command(service, "openapi")) for service in SERVICES]
+    """Today's OpenAPI documents, with the internal routes."""
+    return [json.loads(opened.command(service, "openapi", "--all")) for service in SERVICES]

@@ -14,6 +14,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 METHODS = ("get", "post", "put", "patch", "delete")
+#: What the path of each of the API's lists contains.
+API = "/api/v1/"
 
 
 @dataclass
@@ -55,7 +57,7 @@ def fields(
         return
     above = (*above, name) if name else above
     schema = resolved(schema, document)
-    for part in schema.get("allOf", []):
+    for part in schema.get("allOf", []) + schema.get("anyOf", []):
         yield from fields(part, document, place, above)
     if "items" in schema:
         yield from fields(schema["items"], document, f"{place}[]", above)
@@ -107,15 +109,18 @@ def call_of(method: str, path: str) -> str:
 
 
 def of_openapi(document: dict[str, Any], calls: Container[str]) -> Interface:
-    """The named routes with their parameters and the fields of their forms."""
+    """The named routes with their parameters and the fields of their forms, and the API's lists with the fields of their rows too."""
     found = Interface()
     for path, methods in document["paths"].items():
         for method in METHODS:
             call = call_of(method, path)
-            if method not in methods or call not in calls:
+            if method not in methods or (call not in calls and API not in path):
                 continue
             operation = methods[method]
             found.offers.add(call)
+            if API in path:
+                page = operation["responses"]["200"]["content"]["application/json"]["schema"]
+                found.offers |= {f"{call} answers {place}: {kind}" for place, kind, _ in fields(page, document)}
             for parameter in operation.get("parameters", []):
                 line = f"{call} {parameter['in']} {parameter['name']}"
                 found.offers.add(line)

@@ -25,7 +25,8 @@ def askable(demo: Demo, documents: Iterable[dict[str, Any]]) -> list[str]:
     for document, (child, group, school) in itertools.product(documents, children):
         for path, methods in document["paths"].items():
             address = path.replace("{child}", child).replace("{class}", group).replace("{school}", school)
-            if "{" not in address and "application/json" in methods.get("get", {}).get("responses", {}).get("200", {}).get("content", {}):
+            answers = methods.get("get", {}).get("responses", {}).get("200", {}).get("content", {})
+            if "{" not in address and "/api/v1/" not in address and "application/json" in answers:
                 addresses.add(address)
     return [f"{person['who']} {address}" for person in demo.facts["signIns"] for address in addresses]
 

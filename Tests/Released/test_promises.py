@@ -14,10 +14,9 @@ import till_protocol
 import tool_flags
 from installation import ROOT, SERVICES, Installation, StoredData, kept
 
+TABLES = tomllib.loads(Path(__file__).with_name("promised.toml").read_text())
 #: By table of promised.toml, the entries of all its lists.
-PROMISED = {
-    table: [entry for entries in lists.values() for entry in entries]
-    for table, lists in tomllib.loads(Path(__file__).with_name("promised.toml").read_text()).items()}
+PROMISED = {table: [entry for entries in lists.values() for entry in entries] for table, lists in TABLES.items()}
 
 
 def routes(documents: list[dict[str, Any]], calls: set[str]) -> interface.Interface:
@@ -65,12 +64,21 @@ def test_promised_routes_keep_their_inputs(documents: list[dict[str, Any]], rele
 
 
 @pytest.mark.newest
+def test_the_public_documents_list_the_promised_routes_alone(opened: StoredData) -> None:
+    listed = {
+        f"{method.upper()} {path}" for service in SERVICES for path, item in json.loads(opened.command(service, "openapi"))["paths"].items()
+        for method in interface.METHODS if method in item and interface.API not in path}
+    assert listed == {entry for name in ("tills", "payment-partners", "forms") for entry in TABLES["inputs"][name]}
+
+
+@pytest.mark.newest
 def test_addresses_that_people_hold_stay(documents: list[dict[str, Any]]) -> None:
     wanted = {interface.call_of("GET", entry.partition("?")[0]): entry.partition("?")[2] for entry in PROMISED["addresses"]}
     queries = {f"{call} query {name}" for call, query in wanted.items() for name in query.split("&") if name}
     today = routes(documents, set(wanted))
     assert_none({*wanted, *queries} - today.offers)
-    assert_none({line for line in today.demands if " needs query " in line and line.replace(" needs ", " ") not in queries})
+    needed = {line for line in today.demands if " needs query " in line and interface.API not in line}
+    assert_none({line for line in needed if line.replace(" needs ", " ") not in queries})
 
 
 @pytest.mark.newest

@@ -63,7 +63,7 @@ public struct Schemathesis: Sendable {
         var fields: HTTPFields = [.accept: "application/json"]
         fields[.cookie] = cookie
         let document = try await HTTPClient(within: .seconds(300), upTo: 16 << 20)
-            .send(.get, "\(address)/\(service)/openapi.json", fields).body
+            .send(.get, "\(address)/\(service)/openapi.json?all=1", fields).body
         // It leaves a folder of its own wherever it stands.
         let place = FileManager.default.temporaryDirectory.appending(path: "schemathesis-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: place, withIntermediateDirectories: true)

@@ -198,7 +198,7 @@ private struct OutingInputs: Inputs {
             .noContent
         }
         book.get("/test/outings", .seeHome, about: .oneself, inputs: inputs.places) { _ in .noContent }
-        let json = OpenAPIDocument(book, publicAddress: "https://school.test").json
+        let json = OpenAPIDocument(book, publicAddress: "https://school.test", isFull: true).json
         func at(_ value: Any?, _ path: String...) -> Any? { path.reduce(value) { ($0 as? [String: Any])?[$1] } }
         let route = at(try JSONSerialization.jsonObject(with: json), "paths", "/test/outings")
         let schema = at(route, "post", "requestBody", "content", "multipart/form-data", "schema")

@@ -28,7 +28,7 @@ private struct MealPage: Page {
 
 @Suite("The document of an interface") struct OpenAPITests {
     private func document(_ book: RouteBook) throws -> [String: Any] {
-        let document = OpenAPIDocument(book, publicAddress: "https://school.test")
+        let document = OpenAPIDocument(book, publicAddress: "https://school.test", isFull: true)
         return try #require(try JSONSerialization.jsonObject(with: document.json) as? [String: Any])
     }
 

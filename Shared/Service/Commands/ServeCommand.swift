@@ -86,7 +86,7 @@ func serviceGroup<S: SchoolService>(
         logger: quiet(parts.logger))
 
     // Between the pages, which note looks, and the relay, which carries them off.
-    let looks = LookCarrier(parts.looks, database: parts.database, outbox: parts.outbox, logger: parts.logger)
+    let looks = LookCarrier(parts.looks, keyUses: parts.keyUses, database: parts.database, outbox: parts.outbox, logger: parts.logger)
     var services: [any ServiceLifecycle.Service] = [
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
         SweepInbox(context: context, protections: S.protections), MeasureReadiness(checks: checks, logger: parts.logger),

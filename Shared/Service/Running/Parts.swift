@@ -25,6 +25,8 @@ public struct Parts: Sendable {
     public let publicAddress: String
     /// Who looked at which child, on its way to the access log (BY-10).
     public let looks: LookBook
+    /// The requests of API keys, on their way to the schools' logs.
+    public let keyUses: KeyUseBook = KeyUseBook()
     /// The broker's management interface; nil where none is configured.
     public let management: BrokerManagement?
     /// Where the broker is.

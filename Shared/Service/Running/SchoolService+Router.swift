@@ -16,7 +16,7 @@ extension SchoolService {
         WebHost(
             pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: parts.logger,
             maximumStreams: parts.configuration.int(forKey: "http.maximumStreams", default: .max),
-            looks: { [looks = parts.looks] in looks.note($0) }
+            looks: { [looks = parts.looks] in looks.note($0) }, keyUses: { [uses = parts.keyUses] in uses.note($0) }
         ).register(book, on: router)
         return router
     }

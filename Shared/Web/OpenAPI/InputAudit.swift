@@ -72,6 +72,7 @@ extension RouteBook.Route {
             switch act {
             case .answer(let handle): route.act = .answer { try await audited($0, handle) { $0.status.code < 400 } }
             case .live(let handle): route.act = .live { try await audited($0, handle) { _ in true } }
+            case .list: break
             }
             return route
         #else

@@ -12,9 +12,11 @@ public struct OpenAPIDocument: Sendable {
     /// The document's text, the same for the same service.
     public let json: Data
 
-    /// - Parameter publicAddress: scheme and host, as browsers see them; changes must come from it.
-    public init(_ book: RouteBook, publicAddress: String) {
-        var writer = Writer(publicAddress: publicAddress)
+    /// - Parameters:
+    ///   - publicAddress: scheme and host, as browsers see them; changes must come from it.
+    ///   - isFull: whether to describe the internal routes and the pages' JSON too, for tests. Otherwise only promised routes are listed.
+    public init(_ book: RouteBook, publicAddress: String, isFull: Bool = false) {
+        var writer = Writer(publicAddress: publicAddress, isFull: isFull)
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .prettyPrinted, .withoutEscapingSlashes]
         let document = writer.document(book)
@@ -25,15 +27,23 @@ public struct OpenAPIDocument: Sendable {
 
 private struct Writer {
     let publicAddress: String
+    let isFull: Bool
     private var shapes = ViewShape()
 
-    init(publicAddress: String) {
+    init(publicAddress: String, isFull: Bool) {
         self.publicAddress = publicAddress
+        self.isFull = isFull
     }
 
     mutating func document(_ book: RouteBook) -> JSONText {
         var paths: [String: JSONText] = [:]
+        var api: APIDescription = APIDescription()
         for route in book.routes {
+            guard let list: APIList = route.api else { continue }
+            paths[route.path] = ["parameters": .list(Self.pathParameters(route.path)), "get": api.operation(list)]
+        }
+        shapes = ViewShape(beside: api.schemas)
+        for route in book.routes where route.api == nil && (isFull || route.isPromised) {
             let item = ["parameters": .list(Self.pathParameters(route.path)), route.method.rawValue.lowercased(): operation(route)]
             paths[route.path] = (paths[route.path] ?? [:]).adding(item)
         }
@@ -45,10 +55,11 @@ private struct Writer {
                 "title": .text("Zvonok: \(name)"), "version": "1",
                 "description": .text(
                     """
-                    Every resource is a page and JSON under one address: a program asks with Accept: application/json, or puts \
-                    .json behind the path. A change takes a form or a flat JSON object of the same fields, must carry the \
-                    header Origin of this installation, and answers 303 with the place to look at. A signed-in user's form that is \
-                    sent again with the same fields and the same token in a field named once is carried out only once.
+                    \(isFull ? "Internal routes are listed too, and may change in any release." : "These routes are promised.") \
+                    The lists under /\(name)/api/v1/ are read with an API key. Amounts are in kopecks, and days are the school's. \
+                    A signed-in user's form post takes a form or a flat JSON object of the same fields, must carry the header Origin \
+                    of this installation, and answers 303 with the place to look at. A form that is sent again with the same fields \
+                    and the same token in a field named once is carried out only once.
                     """),
             ],
             "servers": [["url": .text(publicAddress)]],
@@ -61,6 +72,7 @@ private struct Writer {
                         "type": "apiKey", "in": "cookie", "name": .text(SessionToken.cookie),
                         "description": "The token that signing in sets; good for five minutes, renewed at /identity/session/renewal.",
                     ],
+                    "key": APIDescription.securityScheme,
                     "device": ["type": "http", "scheme": "bearer", "description": "The key of a till or terminal."],
                     "kiosk": [
                         "type": "apiKey", "in": "cookie", "name": .text(KioskToken.cookie),
@@ -91,8 +103,11 @@ private struct Writer {
         if route.method != .get {
             if case .device = route.door {
             } else {
+                // Client generators refuse a constant in a header, so the one value is a default.
+                let isRequired: Bool = if case .open = route.door { false } else { true }
                 parameters.append([
-                    "name": "Origin", "in": "header", "required": true, "schema": ["type": "string", "const": .text(publicAddress)],
+                    "name": "Origin", "in": "header", "required": .flag(isRequired), "description": "The address of this installation.",
+                    "schema": ["type": "string", "default": .text(publicAddress)],
                 ])
             }
             operation["requestBody"] = requestBody(route, inputs)
@@ -106,6 +121,7 @@ private struct Writer {
         case .device: operation["security"] = [["device": []]]
         case .kiosk: operation["security"] = [["kiosk": []]]
         case .open: operation["security"] = []
+        case .key: break
         }
         return .object(operation)
     }
@@ -137,7 +153,7 @@ private struct Writer {
             if page { content.merge(["text/html": [:], "application/json": [:]]) { own, _ in own } }
             responses["\(status)"] = ["description": why, "content": .object(content)]
         }
-        let seen = route.shape.map { shapes.schema(of: $0) }
+        let seen = isFull ? route.shape.map { shapes.schema(of: $0) } : nil
         if case .live = route.act {
             responses["200"] = ["description": "Events, until the reader's token is over.", "content": ["text/event-stream": [:]]]
         } else if route.file != nil {
@@ -173,6 +189,7 @@ private struct Writer {
         case .kiosk:
             problem(401, "Nobody is signed in at the terminal, or his minute and a half are over.", page: false)
             responses["303"] = Self.elsewhere("A browser goes to the terminal's sign-in.")
+        case .key: break
         case .open:
             problem(401, "Not signed in, or the token is over.", page: false)
             problem(403, "Sent from another site.")
@@ -193,7 +210,7 @@ private struct Writer {
             let schema: JSONText =
                 if name == "day" || name.hasSuffix("Day") { ["type": "string", "format": "date"] }
                 else if name == "number" { ["type": "integer", "minimum": 0] }
-                else if name == "token" { ["type": "string", "minLength": 1] }
+                else if name == "token" || name == "partner" { ["type": "string", "minLength": 1] }
                 else { ["type": "string", "format": "uuid"] }
             return ["name": .text(name), "in": "path", "required": true, "schema": schema]
         }

@@ -12,6 +12,9 @@ struct ViewShape {
     private(set) var schemas: [String: JSONText] = [:]
     private var names: [ObjectIdentifier: String] = [:]
 
+    /// - Parameter schemas: those that the document has already, whose names are taken.
+    init(beside schemas: [String: JSONText] = [:]) { self.schemas = schemas }
+
     /// What our values are in JSON.
     private static let known: [ObjectIdentifier: JSONText] = [
         ObjectIdentifier(String.self): ["type": "string"],

@@ -78,7 +78,7 @@ final class StormSite: Sendable {
             topology = try topology.merging(hearing.topology)
         }
         // Who looked at a child is said to Identity: its queue is there, whether or not it listens.
-        topology = try topology.merging(.consumed("identity.looks", from: "school.commands", keys: [RecordLooks.name]))
+        topology = try topology.merging(.consumed("identity.looks", from: "school.commands", keys: [RecordLooks.name, RecordAPIKeyUse.name]))
         topology = try topology.merging(.consumed("notifier.protections", from: "school.commands", keys: [ReportWeakening.name]))
         try await channel.declare(topology)
         await channel.close()
