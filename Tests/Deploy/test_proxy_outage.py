@@ -1,6 +1,7 @@
 """Whom nginx asks, with the site of deploy/proxy.conf, when a service does not answer."""
 
 import http.server
+import json
 from pathlib import Path
 
 from lone_proxy import SERVICES, lone_proxy
@@ -15,7 +16,7 @@ class Services(http.server.BaseHTTPRequestHandler):
             self.send_response(status)
             self.end_headers()
             fields = [self.headers[name] or "-" for name in ("Zvonok-Failed", "Cookie", "Content-Length")]
-            self.wfile.write(" ".join([self.path, *fields]).encode())
+            self.wfile.write(" ".join([self.path, *fields, *self.headers.get_all("Authorization", [])]).encode())
 
     def do_POST(self) -> None:
         """Hangs up without an answer."""
@@ -37,3 +38,16 @@ def test_any_running_service_stands_in(tmp_path: Path) -> None:
         for fixed in (ask("/"), ask("/ledger/a", notifier=500), ask("/", accept="application/json", identity=303)):
             assert "не отвечает" in fixed and fixed.endswith("503")
     assert "GET /journal/a 503" in nginx.log("access") and "POST" not in nginx.log("access") and "polls" not in nginx.log("error")
+
+
+def test_the_api_gets_its_key_and_a_problem_in_an_outage(tmp_path: Path) -> None:
+    with lone_proxy(tmp_path, Services) as nginx:
+        def ask(**statuses: int) -> str:
+            Services.statuses = statuses
+            return nginx.curl(
+                "/access/api/v1/a", "--oauth2-bearer", "zvk_secret", "--header", "Accept: text/html", "--write-out", "\n%{content_type}")
+
+        assert ask(access=200).startswith("/access/api/v1/a - - - Bearer zvk_secret\n")
+        body, kind = ask(identity=503).split("\n")
+        assert (json.loads(body)["status"], kind) == (503, "application/problem+json")
+    assert "zvk_secret" not in nginx.log("access") + nginx.log("error")
