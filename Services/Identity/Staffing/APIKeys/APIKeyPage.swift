@@ -23,6 +23,8 @@ struct APIKeyPage: Page {
     let term: String
     let number: String
     let issuer: String
+    /// The identifier of this school or municipality, which the API's paths need.
+    let schoolID: UUID
     /// Whether the page explains how further schools admit the key.
     let isShareable: Bool
     let scopes: [Scope]
@@ -47,6 +49,7 @@ struct APIKeyPage: Page {
         term = reader.term(of: key, visit)
         number = key.number
         issuer = key.issuerName
+        schoolID = school
         isShareable = isAlive && reader.isIssuer && key.issuerID == school && !reader.school.isMunicipality
         scopes = key.scopes.map { one in
             Scope(
