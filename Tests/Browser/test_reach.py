@@ -86,6 +86,7 @@ UNLINKED = [
     ("/ledger/schools/_/supplier/disagreements", {"accountant"}, "while an act has meals of days when another caterer was admitted"),
     ("/ledger/desk/bank", {"accountant"}, "once a bank statement is loaded"),
     ("/ledger/caterers/_/(statement-lists|balances)", {"catererAccountant"}, "once the caterer holds a school's money"),
+    ("/canteen/caterers/_/menu/day", {"catererManager"}, "beside a day that can still be published"),
     ("/journal/schools/_/town-year", {"curator", "director", "organiser"}, "once the education department has entered a calendar"),
     ("/journal/schools/_/year-copy|/canteen/schools/_/menu-copy", {"curator", "director", "operator", "organiser"},
      "in a new school's checklist, for somebody who administers another school too"),

@@ -104,6 +104,8 @@ import Web
                         let closed = try await knock(client, route.method, path, cookie)
                         #expect(closed.status == .seeOther && closed.location == "/identity/kiosk", "\(path) with \(cookie.prefix(20))")
                     }
+                case .key:
+                    try await expectEqual(knock(client, .get, path, "\(KioskToken.cookie)=\(kiosk)").status, .unauthorized, "\(path)")
                 case .open, .device: continue
                 }
             }

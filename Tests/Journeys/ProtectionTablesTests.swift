@@ -34,6 +34,7 @@ import Testing
             "consent": .reported([.healthConsentWithdrawn]),
             "transfer deletion_request contract": .untold("The school decides, and nothing changes before it does."),
             "pickup_restriction rights_ending": .untold("Only the office enters and lifts them."),
+            "api_key_scope": .untold("Only staff grant a scope."),
             "pin": .untold("It lets the child himself into the school's terminal."),
             "study_certificate_request particulars snils audit": .untold("They neither protect the child nor move money."),
         ],

@@ -140,6 +140,7 @@ import Web
             try await openPartnersPages(client, book, world, things)
             try await knockAtMunicipality(client, book, world, things)
             try await knockAtCaterer(client, book, world, things)
+            try await knockWithKeys(client, book, world, in: database)
         }
     }
 

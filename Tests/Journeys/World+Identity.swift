@@ -24,6 +24,7 @@ extension World {
         let orderLine = UUID.v7()
         let issued = UUID.v7()
         let admission: UUID = UUID.v7()
+        let apiKey: UUID = UUID.v7()
         /// The first of the texts that every installation begins with.
         let text = UUID(uuidString: "00000000-0000-7000-8000-000000000c01") ?? UUID.v7()
 
@@ -39,7 +40,7 @@ extension World {
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
                     "municipality": this.world.municipality, "offer": this.offer, "issued": this.issued,
                     "pupil": this.world.child, "building": this.world.school, "caterer": this.world.caterer,
-                    "class": this.world.ownClass, "admission": this.admission,
+                    "class": this.world.ownClass, "admission": this.admission, "key": this.apiKey,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]
             }
@@ -147,6 +148,13 @@ extension World {
                 values (\(offer), \(secondAccount), \(world.school), 'nurse', 'Тайнова', \(curator), now() + interval '1 day')
                 """)
             try settleOrders(by: curator, in: tx)
+            try tx.pipeline([
+                """
+                insert into api_key (id, school_id, number, name, secret_hash, last_day, issued_at)
+                values (\(apiKey), \(world.school), \(APISecret().hash), 'Тайнова', \(APISecret().hash), current_date + 30, now())
+                """,
+                "insert into api_key_scope (key_id, school_id, scope) values (\(apiKey), \(world.school), 'money')",
+            ])
             try person(world.otherClassTeacher, "staff")
             try tx.execute(
                 """

@@ -47,6 +47,10 @@ struct EdgeSchool: Sendable {
                 contacts: [], ended: false)
             try Directory.apply([Told(school)], in: tx)
         }
+        let secret: APISecret = APISecret()
+        let apiKey: APIKeyChanged = World.apiKey(secret, grantors: [world.school: staff, world.municipality: world.authorisedBody])
+        try await database.transaction { try Directory.apply([Told(apiKey)], in: $0) }
+        authorizations["program"] = "Bearer \(secret.text)"
         // Signed for a day ahead: a walk with all edges takes longer than a token lives.
         let keys = JWTKeyCollection()
         let key = JWKIdentifier(string: world.keyID.text)
@@ -79,6 +83,7 @@ struct EdgeSchool: Sendable {
 
     /// The bare request to a route, by each reader.
     func requests(_ method: HTTPRequest.Method, _ route: String) -> [EdgeRequest] {
+        if route.contains("/api/v1/") { return listRequests(route) }
         let known = things(route).merging(["child": world.child, "class": world.ownClass, "school": world.school]) { $1 }
         let values: [EdgeRequest.Value] = route.components(separatedBy: "/").filter { $0.hasPrefix("{") }.map { step in
             let name = String(step.dropFirst().dropLast())
@@ -89,6 +94,14 @@ struct EdgeSchool: Sendable {
         let readers =
             route.contains("/tills/self/") ? ["till"] : route.contains("/municipal") ? ["official"] : ["mother", "staff", "pupil"]
         return readers.map { EdgeRequest(method: method, route: route, reader: $0, values: values) }
+    }
+
+    /// The requests for a list of the API, with a period and without one. A list refuses the parameters that it does not have.
+    private func listRequests(_ route: String) -> [EdgeRequest] {
+        let places: [EdgeRequest.Value] = PathParameters.names(in: route).map { .init(.path, $0, world.organisations[$0]?.text ?? "1") }
+        let period: [EdgeRequest.Value] = [.init(.query, "from", today.iso), .init(.query, "to", today.iso)]
+        let limited: [EdgeRequest.Value] = places + [.init(.query, "limit", "2")]
+        return [limited + period, limited].map { EdgeRequest(method: .get, route: route, reader: "program", values: $0) }
     }
 
     // MARK: What each service needs beside
