@@ -10,6 +10,8 @@ PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 OF_A_MACHINE = [DEPLOY / "manual" / f"{page}.md" for page in ("setup", "backup", "going-back", "off-site", "machine")]
 #: `deploy/test Containers` types this page block by block.
 OF_CONTAINERS = DEPLOY / "manual" / "containers.md"
+#: test_manual_api.py runs this page block by block.
+OF_PROGRAMS = DEPLOY / "manual" / "api.md"
 #: Of the other pages' lines, `deploy/test Operations` runs those that begin with one of these words.
 RUNNABLE = ("identity", "ledger", "canteen", "access", "journal", "notifier", "PROGRAM", "zvonok-topology", "openssl", "echo")
 #: Beginnings of lines that its installation cannot run, each with what does.
@@ -42,7 +44,7 @@ def commands(page: Path) -> list[str]:
 
 def for_operations() -> list[str]:
     """The lines that no other trial has taken upon itself."""
-    lines = (line for page in PAGES if page not in (*OF_A_MACHINE, OF_CONTAINERS) for line in commands(page))
+    lines = (line for page in PAGES if page not in (*OF_A_MACHINE, OF_CONTAINERS, OF_PROGRAMS) for line in commands(page))
     return [line for line in dict.fromkeys(lines) if not line.startswith(tuple(ELSEWHERE))]
 
 
