@@ -27,7 +27,8 @@ def test_the_caterer_has_todays_portions_by_dish_and_the_school_without_a_menu(v
     """CT-6, CT-8. Today is the only day that is a school day on every date."""
     one = visitor("catererManager")
     page = one.go("/")
-    expect(page.locator("#by-school li")).to_have_count(2)
+    expect(page.locator("#by-school li:not(.all-rows)")).to_have_count(2)
     one.go(f"/canteen/caterers/{demo.facts['caterer']}/portions?day={demo.today}")
     expect(page.locator("#by-dish tbody tr").first).to_be_visible()
+    expect(page.locator("#by-school-dish tbody tr")).to_have_count(2)
     expect(page.locator(".notice--waits")).to_contain_text(second_school.NAME)

@@ -2,6 +2,7 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Spreadsheet
 import Web
 
 /// A caterer's first page: a day's portions at all his schools, by dish and by school, and the missing menus (CT-6, CT-10).
@@ -36,6 +37,8 @@ struct CatererPortionsPage: Page {
     let day: String
     let days: Pager
     let meals: [Meal]
+    let table: DishesBySchool
+    let file: String
     let diets: [String]
     let schools: [SchoolRow]
     /// The schools that need a menu for the day and have none. The sums lack them.
@@ -73,15 +76,12 @@ extension CatererPortionsPage {
             return Meal(title: visit.tr(meal.kind.title), portions: meal.portions, dishes: dishes)
         }
         self.diets = DietCount.sum(own.flatMap(diets)).map { $0.words(visit) }
+        table = DishesBySchool(own, stored, visit) { Self.summary(of: stored[$0.id], at: $0, on: shown, visit) }
+        file = Routes.address("/canteen/caterers/{caterer}/portions.xlsx", caterer, query: ["day": shown])
         schools = own.map { school in
             let count: PortionDay? = stored[school.id]
-            let today: Day = school.zone.day(of: visit.now)
-            let isDue: Bool = count == nil && school.has(module: "canteen") && shown >= today && shown <= today + CountPortions.daysAhead
             return SchoolRow(
-                name: school.name, portions: count?.portions,
-                summary: isDue
-                    ? visit.tr("Portions are being counted. Look again in a few minutes.")
-                    : Self.summary(of: count, isPast: shown < today, visit),
+                name: school.name, portions: count?.portions, summary: Self.summary(of: count, at: school, on: shown, visit),
                 diets: diets(of: school).map { $0.words(visit) }, openUntil: count.flatMap { Self.openUntil($0, at: school, visit) })
         }
         missingMenus = own.filter { stored[$0.id]?.state == .noMenu }.listedNames
@@ -91,9 +91,22 @@ extension CatererPortionsPage {
             visit.tr("No school on this day"), visit.tr("A school appears here for the days for which its director admits you."))
     }
 
-    private static func summary(of count: PortionDay?, isPast: Bool, _ visit: Visit) -> String {
+    /// Returns the dishes by school as a file.
+    func xlsx(_ visit: Visit) throws -> Answer {
+        let name: String = "\(visit.tr("Dishes by school")) \(day)"
+        let isOpen: Bool = schools.contains { $0.openUntil != nil }
+        let notes: [String?] = [name, counted, isOpen ? visit.tr("Some schools can still change their orders.") : nil]
+        return .download(try table.sheet(notes: notes.compactMap(\.self), visit).xlsx(), name: "\(name).xlsx", type: Spreadsheet.type)
+    }
+
+    private static func summary(of count: PortionDay?, at school: SchoolRecord, on day: Day, _ visit: Visit) -> String {
+        let today: Day = school.zone.day(of: visit.now)
+        if count == nil, school.has(module: "canteen"), day >= today, day <= today + CountPortions.daysAhead {
+            return visit.tr("Portions are being counted. Look again in a few minutes.")
+        }
+        if count?.state == .noMenu { return visit.tr("no menu") }
         guard let count, count.state == .counted else { return count.menuWords(visit) }
-        guard !count.meals.isEmpty else { return isPast ? visit.tr("Nobody ordered") : visit.tr("Nobody has ordered yet") }
+        guard !count.meals.isEmpty else { return day < today ? visit.tr("Nobody ordered") : visit.tr("Nobody has ordered yet") }
         return count.meals.map { "\(visit.tr($0.kind.title)): \($0.portions)" }.joined(separator: ", ")
     }
 

@@ -45,6 +45,14 @@ struct CountPortions: ScheduledJob {
         }
     }
 
+    /// Counts a day at once whose menu was replaced, so that nobody cooks by its former dishes.
+    static func recount(_ day: Day, of school: SchoolRecord, at now: Date, in tx: borrowing Transaction) throws {
+        guard day <= school.zone.day(of: now) + daysAhead else { return }
+        var count: PortionDay = PortionDay(school: school.id, day: day, state: .counted, countedAt: now)
+        try fill(&count, of: school, in: tx)
+        try count.save(in: tx)
+    }
+
     /// Whether a municipality or a caterer may read the school's counts of a day or of a later one.
     private static func isRead(_ school: SchoolRecord, from day: Day) -> Bool {
         school.has(module: "canteen") && (school.municipalityID != nil || school.admissions.contains { day <= $0.last ?? day })

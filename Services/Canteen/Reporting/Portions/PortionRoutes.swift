@@ -19,12 +19,17 @@ struct PortionRoutes {
         book.file("/canteen/municipalities/{municipality}/today.xlsx", .seeDepartment, about: town, holding: .noNames) { visit in
             try await database.read { try DepartmentPortions(for: visit, in: $0) }.xlsx(visit)
         }
+        SchoolPortions.add(to: &book)
         let caterer: RouteSubject = .school(parameter: "caterer")
         book.page("/canteen/caterer", .runCatering, about: .anySchool, inputs: CanteenInputs.day) { visit in
             try await database.read { try CatererPortionsPage(of: visit.school(.runCatering, in: $0).id, for: visit, in: $0) }
         }
         book.page("/canteen/caterers/{caterer}/portions", .runCatering, about: caterer, inputs: CanteenInputs.day) { visit in
             try await database.read { try CatererPortionsPage(of: visit.uuid("caterer"), for: visit, in: $0) }
+        }
+        book.file("/canteen/caterers/{caterer}/portions.xlsx", .runCatering, about: caterer, holding: .noNames, inputs: CanteenInputs.day) {
+            visit in
+            try await database.read { try CatererPortionsPage(of: visit.uuid("caterer"), for: visit, in: $0) }.xlsx(visit)
         }
         book.page("/canteen/caterer/complaints", .runCatering, about: .anySchool) { visit in
             try await database.read { try CatererComplaintsPage(of: visit.school(.runCatering, in: $0).id, for: visit, in: $0) }

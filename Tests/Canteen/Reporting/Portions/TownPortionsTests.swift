@@ -21,7 +21,10 @@ import Testing
 
         struct Meal: Decodable { let dishes: [Dish] }
         struct School: Decodable { let portions: Int? }
+        struct Row: Decodable { let cells: [Int] }
+        struct Table: Decodable { let rows: [Row] }
 
+        let table: Table
         let day: String
         let meals: [Meal]
         let diets: [String]
@@ -133,6 +136,7 @@ import Testing
             expectEqual(page.dishes, ["борщ 3 0,7"])
             expectEqual(page.schools.map(\.portions), [2, 1, nil])
             expectEqual(page.missingMenus, "Школа № 9")
+            expectEqual(page.table.rows.map(\.cells), [[2], [1], []])
 
             try await serve("Плов,200", at: third.school, on: monday, to: [third.pupil])
             let uncounted: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
@@ -140,7 +144,33 @@ import Testing
             try await count()
             let whole: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
             expectEqual(whole.dishes, ["борщ 3 0,7", "плов 1 0,2"])
+            expectEqual(whole.table.rows.map(\.cells), [[2, 0], [1, 0], [0, 1]])
+            let file: Data = try await counter.reader(manager).bytes("/canteen/caterers/\(caterer.text)/portions.xlsx")
+            expect(file.starts(with: Data("PK".utf8)))
             try await expect(counter.reader(manager).get("/canteen/caterer").body.contains("Плов"))
+        }
+    }
+
+    @Test("the API has the counted portions up to today, on the days on which a school is the town's") func api() async throws {
+        struct Listed: Decodable, Equatable {
+            let day: String
+            let portions: Int?
+        }
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let today: Day = canteen.today
+            for day in [today - 2, today - 1, today, monday] {
+                try await serve("Борщ,250", at: canteen.school, on: day, to: [canteen.masha], at: canteen.now - 4 * 86_400)
+            }
+            try await count()
+            let joined: SchoolChanged = SchoolChanged(
+                schoolID: canteen.school, version: 3, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                municipalityID: town, placements: [SchoolPlacement(municipalityID: town, first: today - 1, last: nil)])
+            try await canteen.database.transaction { _ = try Directory.apply([Told(joined)], in: $0) }
+            let program: APIProgram = try await APIProgram(counter.client, canteen.database, scopes: ["town"], at: [town])
+            let list: String = "/canteen/api/v1/municipalities/\(town.text)/portions"
+            let rows: [Listed] = try await program.rows(list, during: (today - 9)...monday)
+            expectEqual(rows, [Listed(day: (today - 1).iso, portions: 1), Listed(day: today.iso, portions: 1)])
         }
     }
 
