@@ -6,40 +6,38 @@ import Messaging
 import Postgres
 import Web
 
-/// The forms of a caterer's manager: he publishes a day for all his schools, and keeps his price list.
+/// The forms of a caterer's manager: he publishes a day or a week for all his schools, and keeps his price list.
 struct CatererMenuForm {
-    static let publishing: any Inputs = CanteenInputs.day.and(CatererMenuPage.week)
+    /// Publishes the rest of the day's week instead of the day.
+    static let wholeWeek: Input<Bool> = Input.tick("whole-week")
+    static let publishing: any Inputs = CanteenInputs.day.and(CatererMenuPage.week, wholeWeek)
     /// The kitchen's field for a menu's file, with a hint that offers no daily menu.
     static let file = DraftForm.UploadFields.file(
         hint: .tr("tm2026-sm.xlsx of any school, or a table (Excel, Word, CSV): day_no, meal, dish, yield_g, price_rub, kcal, recipe_no."))
     let database: Database
     let outbox: Outbox
 
-    /// Publishes each school in a transaction of its own. A second press finishes what an interrupted one has left.
     func publish(_ visit: Visit) async throws -> Answer {
         let caterer: UUID = try visit.uuid("caterer")
-        let (day, week) = try await visit.formReader().read(CanteenInputs.day, CatererMenuPage.week)
-        let (cycle, schools) = try await database.read { tx in
-            (try CyclicMenu.of(caterer, in: tx), try Directory.schools(ofCaterer: caterer, in: tx))
+        let (day, week, isWeek) = try await visit.formReader().read(CanteenInputs.day, CatererMenuPage.week, Self.wholeWeek)
+        let (plan, schools): (CatererPlan, [SchoolRecord]) = try await database.read { tx in
+            (try CatererPlan(of: caterer, around: day, cycleWeek: week, in: tx), try Directory.schools(ofCaterer: caterer, in: tx))
         }
         func refusal(_ text: String) -> FieldErrors { FieldErrors(["form": text]) }
-        guard (week ?? 0) <= cycle.weeks else { throw refusal(visit.tr("The cyclic menu has no such week.")) }
-        let planned: [DraftMeal] = cycle.number(of: day, inWeek: week).map(cycle.meals(of:)) ?? []
-        guard !planned.isEmpty else { throw refusal(visit.tr("The cyclic menu has nothing for this day.")) }
-        guard planned.allSatisfy(\.flaws.isEmpty) else {
-            throw refusal(visit.tr("Nothing was published: a price is missing on %@.", visit.format.date(day)))
+        func isComing(_ day: Day) -> Bool { schools.contains { $0.takesMenu(of: caterer, on: day) && day >= $0.zone.day(of: visit.now) } }
+        guard (week ?? 0) <= plan.cycle.weeks else { throw refusal(visit.tr("The cyclic menu has no such week.")) }
+        let days: [Day] = (isWeek ? plan.days.filter(isComing) : [day]).filter { !plan.meals(on: $0).isEmpty }
+        guard !days.isEmpty else {
+            throw refusal(isWeek ? visit.tr("This week has no day to publish.") : visit.tr("The cyclic menu has nothing for this day."))
         }
-        let publication: PublishCateredDay = PublishCateredDay(caterer: caterer, day: day, meals: planned.compactMap(\.served))
-        var names: [PublishCateredDay.Outcome: [String]] = [:]
-        for school in schools where school.takesMenu(of: caterer, on: day) {
-            let outcome: PublishCateredDay.Outcome? = try await database.transaction { [outbox] tx in
-                try publication.run(at: school.id, now: visit.now, in: tx, outbox: outbox)
-            }
-            await CanteenNews.ordersChanged.tell(database)
-            if let outcome { names[outcome, default: []].append(school.name) }
+        if let unpriced: Day = days.first(where: { !plan.meals(on: $0).allSatisfy(\.flaws.isEmpty) }) {
+            throw refusal(visit.tr("Nothing was published: a price is missing on %@.", visit.format.date(unpriced)))
         }
-        guard !names.isEmpty else { throw refusal(visit.tr("No school admits you on this day.")) }
-        return .page(try await CatererMenuPage(for: visit, database, report: CatererMenuPage.Report(names, on: day, visit)), .ok)
+        let results: PublishCateredDays.Results = try await PublishCateredDays(plan: plan, days: days)
+            .run(at: schools, now: visit.now, database, outbox)
+        guard !results.isEmpty else { throw refusal(visit.tr("No school admits you on this day.")) }
+        let report: PublicationReport = isWeek ? PublicationReport(ofWeek: results, visit) : PublicationReport(results, on: day, visit)
+        return .page(try await CatererMenuPage(for: visit, database, report: report), .ok)
     }
 
     func put(_ visit: Visit) async throws -> Answer {

@@ -20,13 +20,10 @@ struct CatererMenuPage: Page {
         let withoutRation: String?
         let lacksPrice: Bool
         let canPublish: Bool
-    }
-
-    /// What one press of «Publish» has done.
-    struct Report: Encodable, Sendable {
-        let done: String
-        /// A line for each reason why schools were left as they are.
-        let leftOut: [String]
+        /// Whether the meals are the caterer's own for this day, and not those of his cycle.
+        let isOffCycle: Bool
+        /// The page on which a dish of the day is changed; nil unless the day can be published.
+        let changeAddress: String?
     }
 
     /// The week of the cycle to publish; if empty, the one that falls on the day.
@@ -39,7 +36,9 @@ struct CatererMenuPage: Page {
     let weeks: Pager
     let cycleWeeks: LinkRow?
     let cycleWeek: Int?
-    let report: Report?
+    let monday: String
+    let canPublishWeek: Bool
+    let report: PublicationReport?
     let alarm: String?
     /// Empty while the caterer has no cyclic menu.
     let days: [DayRow]
@@ -59,7 +58,7 @@ extension CatererMenuPage {
     private struct Reading: Sendable {
         let caterer: UUID
         let monday: Day
-        let cycle: CyclicMenu
+        let plan: CatererPlan
         let schools: [SchoolRecord]
         let written: CateredDays
         let served: [UUID: [Day: [MenuOfDay.Served]]]
@@ -69,7 +68,7 @@ extension CatererMenuPage {
         /// By school: what decides the ration of each class.
         let classes: [UUID: [ClassRation]]
 
-        init(around day: Day?, changed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
+        init(around day: Day?, cycleWeek: Int?, changed: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws {
             if let named: UUID = MenuOwner(of: visit).caterer {
                 caterer = named
             } else {
@@ -77,7 +76,7 @@ extension CatererMenuPage {
             }
             // From Saturday on, the coming week is the one to publish.
             monday = try (day ?? Directory.zone(of: caterer, in: tx).day(of: visit.now) + 2).monday
-            cycle = try CyclicMenu.of(caterer, in: tx)
+            plan = try CatererPlan(of: caterer, around: monday, cycleWeek: cycleWeek, in: tx)
             schools = try Directory.schools(ofCaterer: caterer, in: tx)
             written = try CateredDays(of: caterer, at: schools.map(\.id), from: monday, through: monday + 6, in: tx)
             served = try MenuOfDay.served(schools: schools.map(\.id), from: monday, until: monday + 6, in: tx)
@@ -107,16 +106,11 @@ extension CatererMenuPage {
         /// Whether a school's day has these meals, whichever way it spells their rations.
         private func has(_ meals: [PublishedMeal], at school: UUID, on day: Day) -> Bool {
             let own: [PublishedMeal] = (served[school]?[day] ?? []).map(\.meal)
-            let rations: [String] = own.map(\.ration)
-            let spelled: [PublishedMeal] = meals.map {
-                PublishedMeal(
-                    kind: $0.kind, ration: CyclicMenu.ration(named: $0.ration, among: rations), shift: $0.shift, dishes: $0.dishes)
-            }
-            return own == spelled
+            return own == meals.spelled(like: own.map(\.ration))
         }
 
-        func row(of day: Day, inWeek week: Int?, _ visit: Visit) -> DayRow {
-            let meals: [DraftMeal] = cycle.number(of: day, inWeek: week).map(cycle.meals(of:)) ?? []
+        func row(of day: Day, _ visit: Visit) -> DayRow {
+            let meals: [DraftMeal] = plan.meals(on: day)
             let admitting: [SchoolRecord] = schools.filter { $0.takesMenu(of: caterer, on: day) }
             let feeding: [SchoolRecord] = admitting.filter { resting[day]?.contains($0.id) != true }
             let published: Int = feeding.count { written.author(at: $0, on: day) == .caterer }
@@ -135,12 +129,13 @@ extension CatererMenuPage {
                     : feeding.isEmpty
                         ? visit.tr("Your schools have no meals on this day.")
                         : visit.tr("Schools with your menu: %@ of %@.", published, feeding.count),
-                changed: changed.isEmpty ? nil : PublishCateredDay.Outcome.changedBySchool.line(naming: changed, visit),
+                changed: changed.isEmpty ? nil : PublishCateredDays.Outcome.changedBySchool.line(naming: changed, visit),
                 outdated: canPublish && isOutdated ? visit.tr("These dishes differ from the published ones. Publish the day again.") : nil,
                 withoutRation: lacking.isEmpty
                     ? nil
                     : visit.tr("Your menu has no ration for some classes, so they cannot order: %@.", lacking.joined(separator: "; ")),
-                lacksPrice: lacksPrice, canPublish: canPublish)
+                lacksPrice: lacksPrice, canPublish: canPublish, isOffCycle: plan.isChanged(day),
+                changeAddress: canPublish ? CatererDayPage.address(of: caterer, day, week: plan.cycleWeek) : nil)
         }
 
         func row(of product: Product, isChanged: Bool, _ visit: Visit) -> KitchenPage.Row {
@@ -154,7 +149,7 @@ extension CatererMenuPage {
         }
     }
 
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, report: Report? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, report: PublicationReport? = nil) async throws {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         // A publication answers with the week of its day.
         let asked: FormReader = report == nil ? form.reader ?? visit.queryReader : try await visit.formReader()
@@ -163,9 +158,9 @@ extension CatererMenuPage {
         let isAnswer: Bool = report != nil || form.typed != nil
         let changed: UUID? = isAnswer ? nil : visit.query(KitchenPage.changed)
         let edited: UUID? = isAnswer ? nil : visit.query(KitchenInputs.product)
-        let read: Reading = try await database.read { try Reading(around: day, changed: changed, visit, in: $0) }
+        let read: Reading = try await database.read { try Reading(around: day, cycleWeek: chosenWeek, changed: changed, visit, in: $0) }
         let monday: Day = read.monday
-        let week: Int? = chosenWeek.flatMap { $0 <= read.cycle.weeks ? $0 : nil } ?? read.cycle.week(of: monday)
+        let week: Int? = read.plan.cycleWeek
         title = visit.tr("Menu and prices")
         caterer = read.caterer.text
         weeks = Pager(
@@ -173,15 +168,16 @@ extension CatererMenuPage {
             after: read.address(monday + 7), visit.tr("The week after"))
         cycleWeek = week
         cycleWeeks =
-            read.cycle.weeks < 2
+            read.plan.cycle.weeks < 2
             ? nil
             : LinkRow(
                 visit.tr("Week of the cycle"),
-                (1...read.cycle.weeks).map { .init(visit.tr("Week %@", $0), read.address(monday, week: $0), isCurrent: $0 == week) })
+                (1...read.plan.cycle.weeks).map { .init(visit.tr("Week %@", $0), read.address(monday, week: $0), isCurrent: $0 == week) })
         self.report = report
         alarm = errors?["form"]
-        let hasSundays: Bool = read.cycle.days.keys.contains { CyclicMenu.day(of: $0).weekday == 7 }
-        days = week == nil ? [] : (monday...(monday + (hasSundays ? 6 : 5))).map { read.row(of: $0, inWeek: week, visit) }
+        days = week == nil ? [] : read.plan.days.map { read.row(of: $0, visit) }
+        self.monday = monday.iso
+        canPublishWeek = days.contains { $0.canPublish }
         noCycle = .empty(visit.tr("There is no cyclic menu yet"), visit.tr("Name an age group and write its days, or load a file."))
         products = read.products.map { read.row(of: $0, isChanged: $0.id == changed, visit) }
         count = read.products.count { !$0.isEnded }
@@ -196,28 +192,5 @@ extension CatererMenuPage {
         isListOpen = changed != nil
         isFormOpen = chosen != nil || (fields + [label.words]).contains { $0.wrong != nil }
         isUploadOpen = week == nil || [ration, list].contains { $0.wrong != nil }
-    }
-}
-
-extension CatererMenuPage.Report {
-    /// - Parameter names: the schools, by what happened at them.
-    init(_ names: [PublishCateredDay.Outcome: [String]], on day: Day, _ visit: Visit) {
-        done = visit.tr("%@. Schools at which your menu is published: %@.", visit.format.longDate(day), names[.published]?.count ?? 0)
-        leftOut = PublishCateredDay.Outcome.allCases.compactMap { outcome in names[outcome].flatMap { outcome.line(naming: $0, visit) } }
-    }
-}
-
-extension PublishCateredDay.Outcome {
-    /// Says why these schools are left as they are; nil for those that have the caterer's menu.
-    fileprivate func line(naming schools: [String], _ visit: Visit) -> String? {
-        let names: String = schools.joined(separator: "; ")
-        switch self {
-        case .published: return nil
-        case .changedBySchool: return visit.tr("The school's own menu stays: %@.", names)
-        case .ofOtherCaterer: return visit.tr("Published by another caterer, and kept: %@.", names)
-        case .sold: return visit.tr("Meals are already sold, so only the school's kitchen can correct the menu: %@.", names)
-        case .dayOff: return visit.tr("No meals on this day: %@.", names)
-        case .isOver: return visit.tr("The day is over: %@.", names)
-        }
     }
 }

@@ -37,9 +37,24 @@ struct CateringRoutes {
             try await form.set(isEnded: false, $0)
         }
         ListDoor.catererProducts.add(to: &book, database, outbox, pages)
+        changedDay(in: &book)
         cycle(in: &book)
         cycleFiles(in: &book)
         takeover(in: &book)
+    }
+
+    private func changedDay(in book: inout RouteBook) {
+        let database: Database = database
+        let form: CatererDayForm = CatererDayForm(database: database, outbox: outbox)
+        let path: String = "/canteen/caterers/{caterer}/menu/day"
+        let again: @Sendable (Visit, FieldErrors) async throws -> CatererDayPage = {
+            try await CatererDayPage(for: $0, database, errors: $1)
+        }
+        book.page(path, .runCatering, about: caterer, inputs: CatererDayPage.query) { try await CatererDayPage(for: $0, database) }
+        book.form(path, .runCatering, about: caterer, inputs: CatererDayForm.fields, again: again) { try await form.save($0) }
+        book.form(path + "/end", .runCatering, about: caterer, inputs: CanteenInputs.day.and(CatererMenuPage.week), again: again) {
+            try await form.returnToCycle($0)
+        }
     }
 
     private func cycle(in book: inout RouteBook) {

@@ -273,6 +273,84 @@ import Testing
         }
     }
 
+    @Test("CT-7: one press publishes the week, or nothing while a price is missing") func week() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let own: UUID = try await school(8)
+            let leaving: UUID = try await school(9, admitting: [CatererAdmission(catererID: caterer, first: monday, last: monday + 1)])
+            try await serve(Self.lunch("Щи"), at: own, on: monday + 2)
+            let reader: Browser = try await counter.reader(manager)
+            func press(fridayFor price: Money?) async throws -> Browser.Seen {
+                let days: [Int: [DraftMeal]] = (1...5).reduce(into: [:]) { $0[$1] = [Self.lunch("Суп", price: $1 == 5 ? price : .zero)] }
+                try await canteen.database.transaction { try CyclicMenu.replace("1-4 классы", with: days, school: caterer, in: $0) }
+                return try await reader.post(root + "/menu", ["day": (monday + 1).iso, "whole-week": "yes"], accept: "application/json")
+            }
+            func counts() async throws -> [Int] {
+                let published: [UUID] = try await canteen.database.rows(
+                    "select school_id from menu where caterer_id is not null and version = 1 and day < \(monday + 5)", as: UUID.self)
+                return [canteen.school, own, leaving].map { school in published.count { $0 == school } }
+            }
+            try await expectEqual(press(fridayFor: nil).status, .unprocessableContent)
+            try await expectEqual(counts(), [0, 0, 0])
+            for _ in 1...2 {
+                let body: String = try await press(fridayFor: Money(roubles: 40)).body
+                let report: Shown.Report = try JSONDecoder().decode(Shown.self, from: Data(body.utf8)).report
+                expectEqual(report.leftOut.map { $0.contains("№ 8") }, [true])
+                try await expectEqual(counts(), [5, 4, 2])
+            }
+        }
+    }
+
+    @Test("CT-7: a changed dish reaches schools and counts, keeps orders and the cycle, and outlasts the week's publication")
+    func changedDish() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            let porridge: DraftDish = DraftDish(name: "Каша", price: Money(roubles: 40), allergens: "молоко")
+            let lunch: DraftMeal = DraftMeal(kind: .lunch, ration: "1-4 классы", shift: "", dishes: [porridge])
+            try await plan(lunch)
+            let reader: Browser = try await counter.reader(manager)
+            let week: [String: String] = ["day": monday.iso, "whole-week": "yes"]
+            func form(_ dish: String, price: String, allergens: String) async throws -> [String: String] {
+                let page: String = try await reader.get("\(root)/menu/day?day=\(monday.iso)").body
+                return try [
+                    "day": monday.iso, "key": lunch.key, "kind": Self.value("kind", in: page), "seen": Self.value("seen", in: page),
+                    "dish-0": dish, "price-0": price, "allergens-0": allergens,
+                ]
+            }
+            func served() async throws -> [String] {
+                let meals: [PublishedMeal] = try await canteen.database.read {
+                    try MenuOfDay.meals(school: canteen.school, day: monday, in: $0)
+                }
+                return meals.flatMap(\.dishes).map { "\($0.name) \($0.price.kopecks) \($0.allergens)" }
+            }
+            _ = try await reader.post(root + "/menu/day", form("Каша", price: "41", allergens: "молоко"))
+            try await expectEqual(served(), [])
+            _ = try await reader.post(root + "/menu", week)
+            try await expectEqual(served(), ["Каша 4100 молоко"])
+            let order: OrderMeals = OrderMeals(
+                school: canteen.school, day: monday, isStanding: false, side: .schoolClass,
+                choices: [OrderMeals.Choice(child: canteen.masha, meal: .lunch, isWanted: true)], by: canteen.classTeacher)
+            try await canteen.database.transaction { try order.run(in: $0, at: canteen.morning) }
+            try await expectEqual(reader.post(root + "/menu/day", form("Омлет", price: "", allergens: "")).status, .unprocessableContent)
+
+            // The old dish's allergens do not pass to the new one, also when the form is sent twice.
+            let replacing: [String: String] = try await form("Омлет", price: "55", allergens: "молоко")
+            for _ in 1...2 { _ = try await reader.post(root + "/menu/day", replacing) }
+            try await expectEqual(served(), ["Омлет 5500 "])
+            _ = try await reader.post(root + "/menu/day", form("Омлет", price: "55", allergens: "яйца"))
+            let counted: [JSON<[PortionDay.Meal]>] = try await canteen.database.rows(
+                "select meals from portion_day where day = \(monday)", as: JSON<[PortionDay.Meal]>.self)
+            expectEqual(counted.flatMap(\.value).flatMap(\.dishes).map { "\($0.name) \($0.portions)" }, ["Омлет 1"])
+            _ = try await reader.post(root + "/menu", week)
+            try await expectEqual(served(), ["Омлет 5500 яйца"])
+            try await expect(!reader.get("\(root)/menu?day=\(monday.iso)").body.contains("Опубликуйте день заново"))
+
+            _ = try await reader.post(root + "/menu/day/end", ["day": monday.iso])
+            _ = try await reader.post(root + "/menu", week)
+            try await expectEqual(served(), ["Каша 4000 молоко"])
+        }
+    }
+
     @Test("CT-8: the caterer's menu needs as many statements for twelve schools as for two") func statements() async throws {
         try await Counter.story(canteen) { counter in
             try await found()
