@@ -149,7 +149,8 @@ extension EdgeSchool {
             }
         }
         let contract: EdgeRequest.Value = .init(.query, "contract-id", world.school.text)
-        for page in ["contract", "act", "act.xlsx", "act.pdf"] {
+        for page in ["contract", "act", "act.xlsx", "act.pdf", "balances", "balances.xlsx", "statement", "statement.xlsx", "statement.pdf"]
+        {
             send(.get, "/ledger/caterers/{caterer}/\(page)", by: reader, [contract])
         }
         let door: String = "/ledger/caterers/{caterer}/statement-lists"
@@ -197,6 +198,7 @@ extension EdgeSchool {
         let cells: [EdgeRequest.Value] = dish.map { EdgeRequest.Value(.cell, $0.title, $0.text) }
         send(.post, root + "/cycle-lists", by: reader, cells + [.init(.field, "ration", "все")], file: "list")
         send(.get, root + "/cyclic-menu/day", by: reader, [.init(.query, "ration", "все"), .init(.query, "number", "1")])
+        send(.get, root + "/menu/day", by: reader, [.init(.query, "day", (today.monday + 7).iso)])
         send(.post, root + "/cyclic-menu/end", by: reader, [.init(.query, "ration", "все")])
         send(.post, "/canteen/schools/{school}/caterer-prices", by: "staff", [.init(.field, "from", world.caterer.text)])
         let followed: EdgeRequest.Value = .init(.field, "town-category", category.id.text)

@@ -43,6 +43,12 @@ def named(texts: str | list[str] | None) -> list[str]:
     return [school.name for school in SCHOOLS if school.name in "".join(texts or "")]
 
 
+def of_town(day: str, today: str) -> list[School]:
+    """Returns the schools that are the town's and open on a day, as it is known this morning."""
+    unmoved = [school for school in SCHOOLS if school.is_in_town(day) or today <= school.move[0]]
+    return [school for school in unmoved if school.is_open(day, today)]
+
+
 def has_attendance(count: Counter[str] | None) -> bool:
     return count is not None and count["recorded"] > 0
 
@@ -88,7 +94,7 @@ def check_figures(figure: str, shown: Row, counts: list[Counter[str] | None]) ->
 
 def check_attendance(day: str) -> None:
     shown = page(f"town/attendance-{day}")
-    counts = {school.name: school.attendance(day) for school in SCHOOLS}
+    counts = {school.name: school.attendance(day) for school in of_town(day, day)}
     compare(f"attendance on {day}, schools", sorted(row["name"] for row in shown["rows"]), sorted(counts))
     for row in shown["rows"]:
         check_figures(f"attendance on {day}, {row['name']}", row["figures"], [counts.get(row["name"])])
@@ -106,9 +112,13 @@ def check_last_weeks() -> None:
             shown[day.date().isoformat()] = [text(one) for one in figures] + named(cells[7])
     recounted = {}
     for day in filter(is_weekday, DAYS):
-        # The job runs only on the mornings, and each run counts the last two weeks.
-        if day > plus(STORY["mornings"][-1], -28) and any(within(day, plus(one, -13), one) for one in STORY["mornings"]):
-            counts = {school.name: school.attendance(day) for school in SCHOOLS}
+        # The job runs only on the mornings, and each run counts the last two weeks of the schools that are open.
+        runs = [one for one in STORY["mornings"] if within(day, plus(one, -13), one)]
+        if day > plus(STORY["mornings"][-1], -28) and runs:
+            counts = {
+                school.name: school.attendance(day) if any(school.is_open(run, run) for run in runs) else None
+                for school in of_town(day, STORY["mornings"][-1])
+            }
             own = added_up(list(counts.values()))
             figures = [own["expected"], own["recorded"], own["present"], percent(own["present"], own["recorded"]), own["ill"]]
             figures.append(own["ill among"])
@@ -122,18 +132,19 @@ def count_portions(schools: list[School], day: str, today: str) -> dict[str, int
 
 def check_town_portions(day: str) -> None:
     shown = page(f"town/portions-{day}")["today"]
-    counts = count_portions(SCHOOLS, day, day)
+    schools = of_town(day, day)
+    counts = count_portions(schools, day, day)
     figure = f"department's portions on {day}"
     compare(figure, {row["name"]: row.get("portions") for row in shown["rows"]}, counts)
     compare(f"{figure}, total", shown.get("total"), sum(filter(None, counts.values())))
     compare(f"{figure}, lacking", named(shown.get("lacking")), [name for name in counts if counts[name] is None])
-    missing = [school.name for school in SCHOOLS if school.has_canteen and counts[school.name] is None]
+    missing = [school.name for school in schools if school.has_canteen and counts[school.name] is None]
     compare(f"{figure}, missing menus", named([row["name"] for row in shown["rows"] if row["isMenuMissing"]]), missing)
 
 
 def check_caterer_portions(caterer: str, name: str, day: str, today: str) -> None:
     shown = page(f"{caterer}/{name}-{today}")
-    schools = [school for school in SCHOOLS if caterer in school.caterers and within(day, *school.caterers[caterer])]
+    schools = [school for school in SCHOOLS if school.caterer(day, today) == caterer]
     counts = count_portions(schools, day, today)
     figure = f"portions of {caterer} for {day}, read on {today}"
     compare(f"{figure}, day", shown["day"], day)
@@ -154,10 +165,10 @@ def check_caterer_portions(caterer: str, name: str, day: str, today: str) -> Non
     compare(figure, cooked, dict(recounted))
 
 
-def report_row(by_school: list[list[Part]]) -> Row:
-    """Returns a row of the report on free meals. A child who ate at two schools counts in both."""
-    days, amount = sum(map(len, by_school)), sum(part.amount for parts in by_school for part in parts)
-    children = sum(len({part.pupil for part in parts}) for parts in by_school)
+def report_row(parts: list[Part]) -> Row:
+    """Returns a row of the report on free meals. A child who ate at two schools counts once."""
+    days, amount = len(parts), sum(part.amount for part in parts)
+    children = len({part.pupil for part in parts})
     return {"children": children, "childDays": days, "amount": amount, "mean": rounded(amount, days) if days else None}
 
 
@@ -167,53 +178,69 @@ def shown_row(row: Row | None) -> Row | None:
     return {key: row.get(key) for key in ("children", "childDays", "amount")} | {"mean": row.get("meanText") and kopecks(row["meanText"])}
 
 
-def by_category(by_school: list[list[Part]]) -> dict[str, Row]:
+def shown_categories(rows: list[Row]) -> dict[str, Row | None]:
+    return {f"{row['title']}, {next(one for one in BUDGETS if one in row['note'])}": shown_row(row) for row in rows}
+
+
+def by_category(parts: list[Part]) -> dict[str, Row]:
     def title_of(part: Part) -> str:
-        return part.category if part.category in TOWN_CATEGORIES else "Собственные категории школ"
+        return f"{part.category if part.category in TOWN_CATEGORIES else 'Собственные категории школ'}, {part.budget}"
 
-    titles = {title_of(part) for parts in by_school for part in parts}
-    return {title: report_row([[part for part in parts if title_of(part) == title] for parts in by_school]) for title in titles}
+    return {title: report_row([part for part in parts if title_of(part) == title]) for title in map(title_of, parts)}
 
 
-def check_budgets(figure: str, shown: Row, by_school: list[list[Part]]) -> None:
+def check_budgets(figure: str, shown: Row, parts: list[Part]) -> None:
     sums: Counter[str] = Counter()
-    for part in (part for parts in by_school for part in parts):
+    for part in parts:
         sums[BUDGETS[part.budget]] += part.amount
-    compare(f"{figure}, budget", {row.get("budget", "unknown"): row["amount"] for row in shown["budgets"]}, dict(sums))
+    compare(f"{figure}, budget", {row["budget"]: row["amount"] for row in shown["budgets"]}, dict(sums))
     compare(f"{figure}, total with corrections", (shown.get("total") or {}).get("amount"), sums.total())
 
 
 def check_month() -> None:
     shown = page("town/month")
-    own = [parts for parts, _ in BOOKED.values()]
+    by_school = {school.name: [part for part in BOOKED[school.name][0] if school.is_in_town(part.day)] for school in SCHOOLS}
+    own = [part for parts in by_school.values() for part in parts]
     states = {school.name: "unknown" if not school.meals else "closed" if school.closes else "open" for school in SCHOOLS}
     compare("month, state", {row["name"]: row["state"] for row in shown["schools"]}, states)
     waiting = [one.name for one in SCHOOLS if one.meals and not one.recounts and one.parts("canteen") != BOOKED[one.name][0]]
     compare("month, waiting recounts", named([row["name"] for row in shown["schools"] if row["awaitsRecount"]]), waiting)
     warned = [name for name in states if states[name] != "closed" or name in waiting]
     compare("month, open, lacking or waiting", named(shown["warnings"]), warned)
-    rows = {school.name: report_row([BOOKED[school.name][0]]) if school.meals else None for school in SCHOOLS}
+    rows = {school.name: report_row(by_school[school.name]) if school.meals else None for school in SCHOOLS}
     compare("month", {row["name"]: shown_row(row.get("own")) for row in shown["schools"]}, rows)
-    compare("month", {row["title"]: shown_row(row) for row in shown["rows"]}, by_category(own))
+    compare("month", shown_categories(shown["rows"]), by_category(own))
     compare("month, total", shown_row(shown.get("ownTotal")), report_row(own))
     compare("month, corrections", shown["corrections"], [])
     check_budgets("month", shown, own)
 
 
+def check_neighbour() -> None:
+    """The neighbouring town has the moved schools' meals from the days of their moves."""
+    shown = page("neighbour/month")
+    by_school = {one.name: [part for part in BOOKED[one.name][0] if not one.is_in_town(part.day)] for one in SCHOOLS if one.move}
+    rows = {name: report_row(parts) for name, parts in by_school.items()}
+    compare("neighbour's month", {row["name"]: shown_row(row.get("own")) for row in shown["schools"]}, rows)
+    check_budgets("neighbour's month", shown, [part for parts in by_school.values() for part in parts])
+
+
 def check_next_month() -> None:
     shown = page("town/next-month")
-    late = [parts for _, parts in BOOKED.values()]
-    sums = {name: sum(part.amount for part in parts) or None for name, (_, parts) in BOOKED.items()}
+    late = [part for _, parts in BOOKED.values() for part in parts]
+    first = plus(DAYS[-1], 1)
+    sums = {school.name: sum(part.amount for part in BOOKED[school.name][1]) or None for school in of_town(first, first)}
     compare("next month, corrected", {row["name"]: row.get("corrected") for row in shown["schools"]}, sums)
     rows = {title: row | {"childDays": 0, "mean": None} for title, row in by_category(late).items()}
-    compare("next month, corrections", {row["title"]: shown_row(row) for row in shown["corrections"]}, rows)
+    compare("next month, corrections", shown_categories(shown["corrections"]), rows)
     compare("next month, own rows", shown["rows"], [])
     check_budgets("next month", shown, late)
 
 
 def check_coverage() -> None:
     shown = page("town/coverage")["coverage"]
-    pupils = {school.name: school.coverage() for school in SCHOOLS if school.meals}
+    # A school that was closed during the month still counts.
+    schools = [school for school in SCHOOLS if school.is_in_town(DAYS[-1])]
+    pupils = {school.name: school.coverage() for school in schools if school.meals}
     everybody = [pupil for own in pupils.values() for pupil in own]
 
     def check(title: str, row: Row, among: list[tuple[int, list[int]]] | None) -> None:
@@ -222,12 +249,12 @@ def check_coverage() -> None:
         compare(f"coverage, {title} (enrolled, fed, with a benefit, only breakfast, only lunch, both)", figures, sums)
         compare(f"coverage, {title}, share", (row.get("share") or "").rstrip(" %"), percent(sums[1], sums[0]) if sums else "")
 
-    compare("coverage, schools", sorted(row["title"] for row in shown["schools"]), sorted(school.name for school in SCHOOLS))
+    compare("coverage, schools", sorted(row["title"] for row in shown["schools"]), sorted(school.name for school in schools))
     for row in shown["schools"]:
         check(row["title"], row, pupils.get(row["title"]))
     for row, (low, high) in zip([*shown["rows"], shown["total"]], [(1, 4), (5, 9), (10, 11), (1, 11)], strict=True):
         check(f"grades {low}-{high}", row, [pupil for pupil in everybody if low <= pupil[0] <= high])
-    compare("coverage, lacking", named(shown["warnings"]), [school.name for school in SCHOOLS if not school.meals])
+    compare("coverage, lacking", named(shown["warnings"]), [school.name for school in schools if not school.meals])
 
 
 def check_act(figure: str, shown: Row, meals: list[Meal], parts: list[Part]) -> None:
@@ -261,12 +288,11 @@ def check_money(caterer: str) -> None:
         contract = page(f"{name}-contract")
         compare(f"{figure}, whole debt", contract["debt"], left)
         compare(f"{figure}, payments", sum(payment["amount"] for payment in contract["payments"]), paid)
-        debts[school.name] = {"debt": max(left, 0), "ahead": max(-left, 0)} if school.closes else {"debt": None, "ahead": paid}
+        debts[school.name] = {"debt": max(left, 0), "ahead": max(-left, 0)}
     shown = page(f"{caterer}/debts")
     compare(f"debts of {caterer}", {row["schoolName"]: {"debt": row.get("debt"), "ahead": row["ahead"]} for row in shown["rows"]}, debts)
     for key in ("debt", "ahead"):
-        compare(f"debts of {caterer}, total {key}", shown.get(key), sum(row[key] or 0 for row in debts.values()))
-    compare(f"debts of {caterer}, lacking", named(shown.get("lacking")), [name for name in debts if debts[name]["debt"] is None])
+        compare(f"debts of {caterer}, total {key}", shown.get(key), sum(row[key] for row in debts.values()))
 
 
 def main() -> None:
@@ -281,6 +307,7 @@ def main() -> None:
             check_caterer_portions(caterer, "next", next(filter(is_weekday, (plus(day, ahead) for ahead in (1, 2, 3)))), day)
     check_last_weeks()
     check_month()
+    check_neighbour()
     check_next_month()
     check_coverage()
     for caterer in STORY["caterers"]:

@@ -37,5 +37,31 @@ struct CatererActRoutes {
                 try await LinkedContract.act(for: $0, database).paper($0).answer(file, $0)
             }
         }
+        addAccountantsPapers(to: &book)
+    }
+
+    private func addAccountantsPapers(to book: inout RouteBook) {
+        let database: Database = database
+        let caterer: RouteSubject = .school(parameter: "caterer")
+        let balances: String = "/ledger/caterers/{caterer}/balances"
+        book.page(balances, .keepCatererBank, about: caterer, inputs: HeldAccountsPage.query) { visit in
+            try HeldAccountsPage(await database.read { try HeldAccounts(for: visit, in: $0) }, visit)
+        }
+        book.file("\(balances).xlsx", .keepCatererBank, about: caterer, holding: .noNames, inputs: MealContract.input) { visit in
+            try await database.read { try HeldAccounts(for: visit, in: $0) }.xlsx(visit)
+        }
+        let statement: String = "/ledger/caterers/{caterer}/statement"
+        let query: any Inputs = SupplierStatement.query
+        let read: @Sendable (Visit) async throws -> SupplierStatement = { visit in
+            try await database.read { tx in
+                try SupplierStatement.of(LinkedContract(for: visit, in: tx).school, caterer: visit.uuid("caterer"), visit, in: tx)
+            }
+        }
+        book.report(statement, .keepCatererBank, about: caterer, inputs: query) { try await SupplierStatementPage(read($0), $0) }
+        for file in Paper.File.allCases {
+            book.file("\(statement).\(file.rawValue)", .keepCatererBank, about: caterer, holding: .noNames, inputs: query) {
+                try await read($0).paper($0).answer(file, $0)
+            }
+        }
     }
 }

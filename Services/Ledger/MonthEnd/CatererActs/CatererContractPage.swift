@@ -30,23 +30,42 @@ struct CatererContractPage: Page {
     /// What he is owed or owes as a holder of the parents' money. It is no part of `debt`.
     let balances: [Payment]
     let isHolder: Bool
+    /// The reconciliation statement, for his accountant.
+    let statement: String?
+    /// The accounts' balances, for his accountant while he holds the parents' money.
+    let accounts: String?
     let nothing: StateBlock
+
+    private struct Reading: Sendable {
+        let id: UUID
+        let all: SupplierAccounts
+        let debt: Money
+        let owed: [HolderDebt]
+        let today: Day
+        let isAccountant: Bool
+
+        init(of caterer: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+            let linked: LinkedContract = try LinkedContract(for: visit, in: tx)
+            id = linked.id
+            all = try SupplierAccounts(of: linked.school, in: tx)
+            debt = try SupplierAccounts.debts(under: [all.terms], in: tx)[linked.id]?.amount ?? .zero
+            today = try Directory.zone(of: linked.school, in: tx).day(of: visit.now)
+            owed = all.terms.hasSupplierAsHolder ? try HolderDebt.all(under: all.terms, on: today, in: tx) : []
+            isAccountant = try visit.isAccountant(ofCaterer: caterer, in: tx)
+        }
+    }
 
     init(for visit: Visit, _ database: Database) async throws {
         let caterer: UUID = try visit.uuid("caterer")
-        let (id, all, owed): (UUID, SupplierAccounts, [HolderDebt]) = try await database.read { tx in
-            let linked: LinkedContract = try LinkedContract(for: visit, in: tx)
-            let all: SupplierAccounts = try SupplierAccounts(of: linked.school, in: tx)
-            guard all.terms.hasSupplierAsHolder else { return (linked.id, all, []) }
-            let today: Day = try Directory.zone(of: linked.school, in: tx).day(of: visit.now)
-            return (linked.id, all, try HolderDebt.all(under: all.terms, on: today, in: tx))
-        }
+        let read: Reading = try await database.read { try Reading(of: caterer, visit, in: $0) }
+        let id: UUID = read.id
+        let all: SupplierAccounts = read.all
         guard let contract = try all.terms.contract(id) else { throw Problem.notFound }
         let account: SupplierAccount = all.account(of: id)
         title = all.terms.schoolName
         back = Routes.address("/ledger/caterers/{caterer}/acts", caterer)
         term = Self.term(of: contract, visit)
-        debt = account.debt()
+        debt = read.debt
         debtTitle = debt < .zero ? visit.tr("Advance received") : visit.tr("Owed to you")
         debtText = visit.money(debt.absolute)
         unfinished =
@@ -62,8 +81,11 @@ struct CatererContractPage: Page {
                 amount: payment.amount, amountText: visit.money(payment.amount))
         }
         isHolder = all.terms.hasSupplierAsHolder
+        statement = read.isAccountant ? Routes.address("/ledger/caterers/{caterer}/statement", caterer, query: ["contract-id": id]) : nil
+        let isHeld: Bool = HeldAccounts.areShown(to: caterer, under: id, all.terms, on: read.today)
+        accounts = read.isAccountant && isHeld ? HeldAccountsPage.address(of: caterer, id) : nil
         let inn: String? = contract.supplier?.details.inn
-        balances = owed.filter { $0.unpaid > .zero }.compactMap { debt -> Payment? in
+        balances = read.owed.filter { $0.unpaid > .zero }.compactMap { debt -> Payment? in
             let isCreditor: Bool = debt.creditor.organisation == inn
             guard isCreditor || debt.debtor.organisation == inn else { return nil }
             return Payment(

@@ -4,25 +4,23 @@ import Kernel
 import Postgres
 import Web
 
-/// What each school owes a caterer by its closed acts (CT-6). It reads stored sums of all schools together (CT-8).
+/// What each school owes a caterer, or has paid him ahead (CT-6). It reads stored sums of all schools together (CT-8).
 struct CatererDebtsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
+        let id: UUID
         let schoolName: String
         /// The contract's number and days.
         let term: String
         let address: String
         /// Up to which month the school's acts are closed, in words.
         let closed: String
-        /// Whether a past month of the contract is open, so that `debt` lacks its act.
-        let isBehind: Bool
-        /// What is left to pay of closed acts; nil while the contract has no closed month.
-        let debt: Money?
+        /// What he is owed; zero if he was paid ahead.
+        let debt: Money
         let debtText: String
-        /// What was paid beyond closed acts, or for open months.
         let ahead: Money
         let aheadText: String
-        /// Whether the contract's page may have debts of the parents' money, which take statements for each school.
-        let mayOweBalances: Bool
+        /// The page of the accounts' balances, for his accountant while he holds the parents' money.
+        let accounts: String?
     }
 
     static let section: String = "caterer-acts"
@@ -31,70 +29,67 @@ struct CatererDebtsPage: Page {
     let section: String = Self.section
     let catererName: String
     let rows: [Row]
-    /// The sum of the known debts; nil if none is known.
-    let debt: Money?
+    let debt: Money
     let debtText: String
     let ahead: Money
     let aheadText: String
-    /// The sentence that names the schools whose acts the sum lacks.
-    let lacking: String?
-    /// Whether any row may have debts of the parents' money, which the sums leave out.
+    let unfinished: String?
+    /// Whether any school may have debts of the parents' money, which take statements for each school and so are left out.
     let mayOweBalances: Bool
     let nothing: StateBlock
 }
 
 extension CatererDebtsPage {
+    private struct Reading: Sendable {
+        let name: String
+        let terms: [SupplyTerms]
+        let debts: [UUID: ContractDebt]
+        let zones: [UUID: SchoolZone]
+        let isAccountant: Bool
+
+        init(of caterer: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+            name = try Directory.school(caterer, in: tx)?.name ?? ""
+            terms = try SupplyTerms.all(ofCaterer: caterer, in: tx)
+            debts = try SupplierAccounts.debts(under: terms, in: tx)
+            zones = try Directory.schools(terms.map(\.school), in: tx).reduce(into: [:]) { $0[$1.id] = $1.zone }
+            isAccountant = try visit.isAccountant(ofCaterer: caterer, in: tx)
+        }
+    }
+
     init(for visit: Visit, _ database: Database) async throws {
         let caterer: UUID = try visit.uuid("caterer")
-        let (name, rows): (String, [Row]) = try await database.read { tx in
-            let terms: [SupplyTerms] = try SupplyTerms.all(ofCaterer: caterer, in: tx)
-            let schools: [SchoolRecord] = try Directory.schools(terms.map(\.school), in: tx)
-            let days: [UUID: Day] = schools.reduce(into: [:]) { $0[$1.id] = $1.zone.day(of: visit.now) }
-            let rows: [Row] = try SupplierAccounts.closed(under: terms, in: tx).flatMap { accounts, last -> [Row] in
-                let today: Day = days[accounts.terms.school] ?? visit.today
-                return accounts.terms.contracts.reversed().filter { $0.caterer == caterer }.map {
-                    Row($0, of: accounts, closedThrough: last, today: today, caterer: caterer, visit)
-                }
+        let read: Reading = try await database.read { try Reading(of: caterer, visit, in: $0) }
+        rows = read.terms.flatMap { terms -> [Row] in
+            let today: Day = read.zones[terms.school]?.day(of: visit.now) ?? visit.today
+            return terms.contracts.reversed().filter { $0.caterer == caterer }.compactMap { contract -> Row? in
+                let isShown: Bool = read.isAccountant && HeldAccounts.areShown(to: caterer, under: contract.id, terms, on: today)
+                return read.debts[contract.id].map { Row(contract, at: terms.schoolName, $0, caterer: caterer, isHeld: isShown, visit) }
             }
-            return (try Directory.school(caterer, in: tx)?.name ?? "", rows)
         }
-        let known: [Money] = rows.compactMap(\.debt)
-        let sum: Money? = known.isEmpty ? nil : known.total
-        let behind: [String] = Set(rows.filter { $0.isBehind || $0.debt == nil }.map(\.schoolName)).sorted()
         title = visit.tr("Acts and debts")
-        catererName = name
-        self.rows = rows
-        debt = sum
-        debtText = sum.map { visit.money($0) } ?? visit.tr("no closed act")
+        catererName = read.name
+        debt = rows.map(\.debt).total
+        debtText = visit.money(debt)
         ahead = rows.map(\.ahead).total
         aheadText = visit.money(ahead)
-        lacking = behind.isEmpty ? nil : visit.tr("The sum lacks the acts that are not closed at: %@.", behind.joined(separator: ", "))
-        mayOweBalances = rows.contains { $0.mayOweBalances }
+        let isFinal: Bool = rows.allSatisfy { read.debts[$0.id]?.isFinal == true }
+        unfinished = isFinal ? nil : visit.tr("With months that are not closed: their acts may still change.")
+        mayOweBalances = read.terms.contains { $0.hasSupplierAsHolder }
         nothing = .empty(visit.tr("No contract is linked to you"), visit.tr("A school's acts appear when its director links the contract."))
     }
 }
 
 extension CatererDebtsPage.Row {
-    fileprivate init(
-        _ contract: MealContract, of all: SupplierAccounts, closedThrough last: Month?, today: Day, caterer: UUID, _ visit: Visit
-    ) {
-        let whole: SupplierAccount = all.account(of: contract.id)
-        let firstOpen: Day = last?.next.first ?? SupplyTerms.beginning
-        // A payment for an open month settles no earlier act.
-        let settling: [SupplierPayment] = whole.standing.filter { ($0.month?.first).map { $0 < firstOpen } ?? true }
-        let left: Money = SupplierAccount(acts: whole.acts, payments: settling).dues.open.map(\.left).total
-        let first: Day = contract.startsOn ?? SupplyTerms.beginning
-        let present: Day = Month(of: today).first
-        let known: Money? = first < firstOpen ? left : nil
-        schoolName = all.terms.schoolName
+    fileprivate init(_ contract: MealContract, at school: String, _ owed: ContractDebt, caterer: UUID, isHeld: Bool, _ visit: Visit) {
+        id = contract.id
+        schoolName = school
         term = CatererContractPage.term(of: contract, visit)
         address = Routes.address("/ledger/caterers/{caterer}/contract", caterer, query: ["contract-id": contract.id])
-        closed = last.map { visit.tr("last closed month: %@", visit.monthWithYear($0)) } ?? visit.tr("no month is closed")
-        isBehind = max(first, firstOpen) < min(present, contract.replacedOn ?? present)
-        debt = known
-        debtText = known.map { visit.money($0) } ?? visit.tr("no closed act")
-        ahead = (known ?? .zero) - whole.debt()
+        closed = owed.lastClosed.map { visit.tr("last closed month: %@", visit.monthWithYear($0)) } ?? visit.tr("no month is closed")
+        debt = max(owed.amount, .zero)
+        debtText = visit.money(debt)
+        ahead = max(-owed.amount, .zero)
         aheadText = visit.money(ahead)
-        mayOweBalances = all.terms.hasSupplierAsHolder
+        accounts = isHeld ? HeldAccountsPage.address(of: caterer, contract.id) : nil
     }
 }

@@ -21,7 +21,7 @@ struct PublishMealMonths: ScheduledJob {
     /// How far a run looks back before the last one, so that a movement that was slow to commit is still found.
     private static let overlap: TimeInterval = 60
     /// After this time a movement has committed, and enters the stored sums that later runs only add to.
-    private static let settling: TimeInterval = 900
+    static let settling: TimeInterval = 900
 
     /// Publishes the months whose sums are new, and returns how many.
     func round(at now: Date) async throws -> Int {
@@ -83,8 +83,22 @@ struct PublishMealMonths: ScheduledJob {
         }
         let sums: [MealMonthSum] = try books.sums(of: month, adding: settledUntil..<until, to: settled, in: transaction)
         let isPublished: Bool = try tell(month, of: books, sums: sums, until: until, in: transaction, outbox)
+        let isContinued: SQL = "t.subsidies_until = \(stored?.1)::timestamptz"
         try transaction.execute(
-            "update told_month set settled_sums = \(JSON(settled)), settled_until = \(settledUntil) where id = \(id) and not is_closed")
+            """
+            update told_month t set settled_sums = \(JSON(settled)), settled_until = \(settledUntil), subsidies_until = \(settledUntil),
+                settled_subsidies = (
+                    select coalesce(jsonb_object_agg(day, amount), '{}') from (
+                        select day, sum(amount) as amount from (
+                            select key::date as day, value::bigint as amount from jsonb_each_text(t.settled_subsidies) where \(isContinued)
+                            union all
+                            select l.day, l.subsidised from \(Transaction.monthOfMeals(month, of: books.school)) and l.subsidised <> 0
+                                and l.made_at >= case when \(isContinued) then t.subsidies_until else '-infinity' end
+                                and l.made_at < \(settledUntil)
+                        ) parts group by day
+                    ) paid)
+            where id = \(id) and not is_closed
+            """)
         return isPublished
     }
 

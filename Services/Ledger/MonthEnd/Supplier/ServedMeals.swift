@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -45,30 +46,31 @@ struct ServedMeals: Sendable {
         let lastSummed: Day? = try tx.first(
             "select month from told_month where school_id = \(school) and is_closed order by month desc limit 1", as: Day.self)
         guard withOpenMonths || lastSummed != nil else { return [] }
-        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: tx)
         let counted: Day = lastSummed.map { Month(of: $0).next.first } ?? SupplyTerms.beginning
         let always: SQL = "true"
         let scope: Scope = Scope(
             school: "\(school)", supplier: "\(OrganisationAccount.supplier.id(of: school))", counted: "\(counted)",
             changes: "\(terms.changes)::date[]", needsSubsidies: terms.hasOutsideHolder ? always : nil)
         let open: SQL = withOpenMonths ? "union all (\(openSums(of: school, since: counted)))" : ""
-        let rows: [(Key, Shares)] = try tx.records(sums(in: scope, besides: open)) { try read($0, budgets) }
-        return served(rows, under: terms, closed: budgets.closedMonths)
+        let rows: [(Key, Shares)] = try tx.records(sums(in: scope, besides: open)) { try read($0) }
+        return served(rows, under: terms, closed: try closings(of: [school], in: tx)[school] ?? [])
     }
 
-    /// Reads the closed months of any number of schools in four statements. A school without a closed month has no entry.
-    static func closed(under all: [SupplyTerms], in tx: borrowing Transaction) throws -> [UUID: (last: Month, served: [ServedMeals])] {
+    /// Reads all months of any number of schools from stored sums in three statements, with each school's last closed month.
+    ///
+    /// An open month's `shares` do not say which budget pays.
+    static func summed(under all: [SupplyTerms], in tx: borrowing Transaction) throws -> [UUID: (last: Month?, served: [ServedMeals])] {
         let schools: [UUID] = all.map(\.school)
         let summed: [(UUID, Day)] = try tx.rows(
             "select school_id, max(month) from told_month where school_id = any(\(schools)) and is_closed group by school_id",
             as: UUID.self, Day.self)
         let lastMonths: [UUID: Month] = summed.reduce(into: [:]) { $0[$1.0] = Month(of: $1.1) }
-        let budgets: [UUID: CategoryBudgets] = try CategoryBudgets.all(of: schools, in: tx)
-        let places: [Place] = all.compactMap { terms in
-            guard let last = lastMonths[terms.school] else { return nil }
-            return Place(
-                id: terms.school, supplier: OrganisationAccount.supplier.id(of: terms.school), counted: last.next.first,
-                changes: terms.changes, hasHolder: terms.hasOutsideHolder)
+        let closings: [UUID: [(Day, Bool)]] = try closings(of: schools, in: tx)
+        let places: [Place] = all.map { terms in
+            Place(
+                id: terms.school, supplier: OrganisationAccount.supplier.id(of: terms.school),
+                counted: lastMonths[terms.school]?.next.first ?? SupplyTerms.beginning, changes: terms.changes,
+                hasHolder: terms.hasOutsideHolder)
         }
         let hasHolder: SQL = #"place."hasHolder""#
         let scope: Scope = Scope(
@@ -77,36 +79,41 @@ struct ServedMeals: Sendable {
             """
             select place.id as school_id, own.*
             from jsonb_to_recordset(\(JSON(places))) place (id uuid, supplier uuid, counted date, changes date[], "hasHolder" boolean)
-            cross join lateral (\(sums(in: scope, besides: ""))) own
+            cross join lateral (\(sums(in: scope, besides: SettledSums.ofOpenMonths))) own
             """
         ) { row in
             let school: UUID = try row["school_id"]
-            return (school, try read(row, budgets[school]))
+            return (school, try read(row))
         }
         let ofSchools: [UUID: [(Key, Shares)]] = rows.reduce(into: [:]) { $0[$1.0, default: []].append($1.1) }
         return all.reduce(into: [:]) { found, terms in
-            guard let last = lastMonths[terms.school] else { return }
-            let closed: [(Day, Bool)] = budgets[terms.school]?.closedMonths ?? []
-            found[terms.school] = (last, served(ofSchools[terms.school] ?? [], under: terms, closed: closed))
+            let closed: [(Day, Bool)] = closings[terms.school] ?? []
+            found[terms.school] = (lastMonths[terms.school], served(ofSchools[terms.school] ?? [], under: terms, closed: closed))
         }
+    }
+
+    /// Returns each school's closed months, each with whether it was signed as one act for all contracts.
+    private static func closings(of schools: [UUID], in tx: borrowing Transaction) throws -> [UUID: [(Day, Bool)]] {
+        let rows: [(UUID, Day, Bool)] = try tx.rows(
+            "select school_id, month, wording -> 'holders' is null from closed_month where school_id = any(\(schools)) order by month",
+            as: UUID.self, Day.self, Bool.self)
+        return rows.reduce(into: [:]) { $0[$1.0, default: []].append(($1.1, $1.2)) }
     }
 
     private static func sums(in scope: Scope, besides open: SQL) -> SQL {
         """
         select month, coalesce((\(scope.changes))[width_bucket(day, \(scope.changes))], \(SupplyTerms.beginning)) as since,
-            category_id, sum(amount)::bigint as amount, sum(budget)::bigint as budget, sum(subsidies)::bigint as subsidies,
+            source, sum(amount)::bigint as amount, sum(budget)::bigint as budget, sum(subsidies)::bigint as subsidies,
             sum(cash)::bigint as cash
-        from (\(closedSums(in: scope)) \(open)) sums (month, day, category_id, amount, budget, subsidies, cash)
+        from (\(closedSums(in: scope)) \(open)) sums (month, day, source, amount, budget, subsidies, cash)
         group by 1, 2, 3
         """
     }
 
-    private static func read(_ row: DatabaseRow, _ budgets: CategoryBudgets?) throws -> (Key, Shares) {
+    private static func read(_ row: DatabaseRow) throws -> (Key, Shares) {
         let key: Key = try Key(month: row["month"], since: row["since"])
         var shares: Shares = try Shares(amount: row["amount"], budget: row["budget"], subsidies: row["subsidies"], cash: row["cash"])
-        if let category = try row["category_id", as: UUID?.self] {
-            shares.attribute(shares.budget, to: budgets?.budget(of: category, in: Month(of: key.month)))
-        }
+        shares.attribute(shares.budget, to: try row["source", as: String?.self].map(MealBudget.init(stored:)))
         return (key, shares)
     }
 
@@ -134,10 +141,15 @@ struct ServedMeals: Sendable {
             from closed_month c, jsonb_each_text(coalesce(c.subsidies, \(MonthBooks.subsidiesByDay(among: lines)))) s where \(months)
             """
         let shares: SQL = CashShares.sumsByDay(where: "school_id = c.school_id and month = c.month")
+        let budgets: SQL = MonthBooks.budgetsByDay(where: "school_id = c.school_id and month = c.month")
         let wanted: SQL = scope.needsSubsidies.map { "\(subsidies) and \($0)" } ?? ""
         return """
-            select c.month, s.day, s."categoryID", s.amount, case when s."categoryID" is null then 0 else s.amount end, 0, 0
-            from told_month c, jsonb_to_recordset(c.sums) s (day date, "categoryID" uuid, amount bigint) where \(months) and c.is_closed
+            select c.month, s.day, null::text, s.amount, 0, 0, 0
+            from told_month c, jsonb_to_recordset(c.sums) s (day date, amount bigint) where \(months) and c.is_closed
+            union all
+            select c.month, s.day, s.paying_budget, 0, s.amount, 0, 0
+            from closed_month c, jsonb_to_recordset(coalesce(c.budgets, \(budgets))) s (day date, paying_budget text, amount bigint)
+            where \(months)
             union all
             select c.month, sold.day, null, sold.cash, 0, 0, sold.cash from closed_month c cross join lateral (
                 select \(lastDay), coalesce(c.cash, \(StaffAndCash.cashSum(where: "school_id = c.school_id and month = c.month")))
@@ -162,11 +174,11 @@ struct ServedMeals: Sendable {
             where supplier_id = \(OrganisationAccount.supplier.id(of: school)) and month >= \(counted)
                 and made_at >= \(SchoolZone.moscow.start(of: counted - 1))
         )
-        select month, day, null::uuid, amount, 0, subsidised, 0 from line
+        select month, day, null::text, amount, 0, subsidised, 0 from line
         union all
         select month, day, null, 0, 0, 0, amount from cash_share where school_id = \(school) and month >= \(counted)
         union all
-        select month, day, category_id, 0, amount, 0, 0 from budget_part
+        select month, day, paying_budget, 0, amount, 0, 0 from budget_part
         where school_id = \(school) and month >= \(counted)
             and movement_id in (select movement_id from line where budget <> 0 or kind <> 'charge')
         union all

@@ -2,6 +2,16 @@ import Foundation
 import Kernel
 import Postgres
 
+/// What a supplier is owed under one contract, with the months that are not closed.
+struct ContractDebt: Sendable {
+    /// Below zero after an advance.
+    let amount: Money
+    /// Whether all its acts are closed.
+    let isFinal: Bool
+    /// The school's last closed month.
+    let lastClosed: Month?
+}
+
 /// A school's acts and payments under all its contracts.
 struct SupplierAccounts: Sendable {
     let terms: SupplyTerms
@@ -20,14 +30,21 @@ struct SupplierAccounts: Sendable {
         self.payments = payments
     }
 
-    /// Reads the closed acts and all payments of any number of schools, each with its last closed month.
-    static func closed(under all: [SupplyTerms], in tx: borrowing Transaction) throws -> [(accounts: SupplierAccounts, last: Month?)] {
-        let months: [UUID: (last: Month, served: [ServedMeals])] = try ServedMeals.closed(under: all, in: tx)
+    /// Returns the debt of each contract of any number of schools, from stored sums and in a constant number of statements.
+    static func debts(under all: [SupplyTerms], in tx: borrowing Transaction) throws -> [UUID: ContractDebt] {
+        let months: [UUID: (last: Month?, served: [ServedMeals])] = try ServedMeals.summed(under: all, in: tx)
         let payments: [UUID: [SupplierPayment]] = try tx.supplierPayments(underEach: all)
-        return all.map { terms in
-            let served: [ServedMeals] = months[terms.school]?.served ?? []
-            return (SupplierAccounts(terms: terms, served: served, payments: payments[terms.school] ?? []), months[terms.school]?.last)
+        var debts: [UUID: ContractDebt] = [:]
+        for terms in all {
+            let accounts: SupplierAccounts = SupplierAccounts(
+                terms: terms, served: months[terms.school]?.served ?? [], payments: payments[terms.school] ?? [])
+            for contract in terms.contracts {
+                let account: SupplierAccount = accounts.account(of: contract.id)
+                debts[contract.id] = ContractDebt(
+                    amount: account.debt(), isFinal: account.acts.allSatisfy(\.isClosed), lastClosed: months[terms.school]?.last)
+            }
         }
+        return debts
     }
 
     /// Returns the account of one contract, or for nil the sums of all together.

@@ -15,7 +15,7 @@ struct SupplierStatementPage: Page {
 
     static let template = "supplier/statement"
     let title: String
-    let section = "month"
+    let section: String
     let back: String
     let backTitle: String
     let address: String
@@ -31,6 +31,8 @@ struct SupplierStatementPage: Page {
     let closing: Money
     let closingText: String
     let verdict: String
+    let held: Money?
+    let heldText: String?
     let rows: [Row]
     let pdf: String
     let xlsx: String
@@ -48,19 +50,30 @@ extension SupplierStatementPage {
             120
         )
         .map { ($0, visit.monthWithYear($0)) }
-        let link: UUID? = statement.contract.link
+        let link: UUID? = statement.caterer == nil ? statement.contract.link : statement.contract.chosen.id
         let asked: KeyValuePairs<String, (any AddressValue)?> = ["first": first.iso, "last": last.iso, "contract-id": link]
-        let payments: String = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": link])
         contract = statement.contract.chosen.id
-        contracts = visit.choice(among: statement.contract.terms.contracts, current: statement.contract.chosen) {
-            Routes.address("/ledger/schools/{school}/supplier/statement", school, query: ["contract-id": $0])
-        }
         title = visit.tr("Reconciliation statement")
-        (back, backTitle) =
-            statement.contract.isAccountant
-            ? (payments, visit.tr("Payments to the supplier"))
-            : (ActPage.address(school, last), visit.tr("The supplier's act"))
-        address = Routes.address("/ledger/schools/{school}/supplier/statement", school)
+        if let caterer: UUID = statement.caterer {
+            section = "caterer-acts"
+            contracts = nil
+            back = Routes.address("/ledger/caterers/{caterer}/contract", caterer, query: ["contract-id": link])
+            backTitle = statement.contract.schoolName
+            address = Routes.address("/ledger/caterers/{caterer}/statement", caterer)
+            pdf = Routes.address("/ledger/caterers/{caterer}/statement.pdf", caterer, query: asked)
+            xlsx = Routes.address("/ledger/caterers/{caterer}/statement.xlsx", caterer, query: asked)
+        } else {
+            let payments: String = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": link])
+            section = "month"
+            contracts = visit.choice(among: statement.contract.terms.contracts, current: statement.contract.chosen) {
+                Routes.address("/ledger/schools/{school}/supplier/statement", school, query: ["contract-id": $0])
+            }
+            back = statement.contract.isAccountant ? payments : ActPage.address(school, last)
+            backTitle = statement.contract.isAccountant ? visit.tr("Payments to the supplier") : visit.tr("The supplier's act")
+            address = Routes.address("/ledger/schools/{school}/supplier/statement", school)
+            pdf = Routes.address("/ledger/schools/{school}/supplier/statement.pdf", school, query: asked)
+            xlsx = Routes.address("/ledger/schools/{school}/supplier/statement.xlsx", school, query: asked)
+        }
         period = [statement.contract.parties[.supplier]?.details.name, statement.period].compactMap(\.self).joined(separator: " · ")
         fields = [form.field(query.first, first, among: months), form.field(query.last, last, among: months)]
         unfinished = statement.unfinished
@@ -68,11 +81,11 @@ extension SupplierStatementPage {
         (servedText, paidText) = (visit.money(statement.served), visit.money(statement.paid))
         (closing, closingText) = (statement.closing, visit.money(statement.closing))
         verdict = statement.verdict(visit)
+        held = statement.held
+        heldText = statement.heldWords(visit)
         rows = statement.lines.map { line in
             let amount = (line.served ?? .zero) - (line.paid ?? .zero)
             return Row(date: line.day.dotted, title: line.title, address: line.address, amount: amount, amountText: visit.signed(amount))
         }
-        pdf = Routes.address("/ledger/schools/{school}/supplier/statement.pdf", school, query: asked)
-        xlsx = Routes.address("/ledger/schools/{school}/supplier/statement.xlsx", school, query: asked)
     }
 }

@@ -17,6 +17,7 @@ private struct Office: Sendable {
     let director: Browser
     let accountant: Browser
     let manager: Browser
+    let bookkeeper: Browser
     let rivalManager: Browser
     let schoolPath: String
 
@@ -30,7 +31,9 @@ private struct Office: Sendable {
             Self.place(school.school, "Школа", admissions: [admission]), Self.place(caterer, "Щи", isCaterer: true),
             Self.place(rival, "Каша", isCaterer: true),
         ]
-        let roles: [(UUID, Role)] = [(school.school, .director), (caterer, .catererManager), (rival, .catererManager)]
+        let roles: [(UUID, Role)] = [
+            (school.school, .director), (caterer, .catererManager), (rival, .catererManager), (caterer, .catererAccountant),
+        ]
         let rights: [RightsChanged] = roles.map {
             RightsChanged(personID: .v7(), version: 1, roles: [RoleHeld(schoolID: $0.0, role: $0.1)], children: [])
         }
@@ -41,6 +44,7 @@ private struct Office: Sendable {
         director = try await cabinet.reader(rights[0].personID)
         manager = try await cabinet.reader(rights[1].personID)
         rivalManager = try await cabinet.reader(rights[2].personID)
+        bookkeeper = try await cabinet.reader(rights[3].personID)
         accountant = try await cabinet.accountant()
         schoolPath = "/ledger/schools/\(school.school.text)"
         _ = try await accountant.post("\(schoolPath)/supplier/details", SupplierPaymentTests.supplier)
@@ -71,9 +75,8 @@ private struct Act: Decodable {
 }
 
 private struct Debts: Decodable {
-    let debt: Int64?
+    let debt: Int64
     let ahead: Int64
-    let lacking: String?
 }
 
 @Suite("A caterer's acts and debts", .database(LedgerService.migrations)) struct CatererActTests {
@@ -143,7 +146,7 @@ private struct Debts: Decodable {
         }
     }
 
-    @Test("CT-6: a school's debt is unknown until a month is closed, and has neither a successor's meals nor an advance in it")
+    @Test("CT-6: the overview has the debt of the contract's page, with open months and without a successor's meals")
     func debts() async throws {
         try await Cabinet.story(school) { cabinet in
             let school: SchoolOfTests = cabinet.school
@@ -153,8 +156,7 @@ private struct Debts: Decodable {
             for (day, kopecks) in [(school.october.first, 100_000), (school.today - 11, 20_000), (school.today, 3_000)] as [(Day, Int64)] {
                 try await school.lunch(school.masha, on: day, "все", kopecks, rate: kopecks)
             }
-            let unknown: Debts = try await office.debts()
-            expect(unknown.debt == nil && unknown.lacking?.contains("Школа") == true)
+            try await expectEqual(office.debts().debt, 123_000)
             try await school.closeOctober()
             _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
             for (month, amount) in [("2026-10", "400"), ("2026-11", "50")] {
@@ -165,8 +167,7 @@ private struct Debts: Decodable {
                 try await expectEqual(office.accountant.post("\(office.schoolPath)/supplier/payments", form).status, .seeOther)
             }
             let known: Debts = try await office.debts()
-            expectEqual([known.debt, known.ahead], [60_000, 5_000])
-            expect(known.lacking == nil)
+            expectEqual([known.debt, known.ahead], [75_000, 0])
             let query: String = "contract-id=\(school.school.text)"
             try await expect(office.manager.get("\(office.path)/contract.json?\(query)").body.contains(#""debt":75000"#))
             try await expect(office.accountant.get("\(office.schoolPath)/supplier.json?\(query)").body.contains(#""debt":75000"#))
@@ -196,6 +197,76 @@ private struct Debts: Decodable {
             let corrected: [String: String] = ContractTests.successor.merging(["contract-id": school.school.text, "mistake": "yes"]) { $1 }
             try await expectEqual(office.accountant.post("\(office.schoolPath)/supplier/details", corrected).status, .seeOther)
             try await expectEqual(holders(), [nil, nil])
+        }
+    }
+
+    @Test("CT-6, CT-8: the debt from stored sums equals the school's, whenever the sums were stored", arguments: Seeds.of(0..<4))
+    func storedSums(seed: Int) async throws {
+        try await Cabinet.story(school) { cabinet in
+            var dice: SeededGenerator = SeededGenerator(seed: seed)
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            let first: Day = school.october.next.first - 3
+            let start: Date = SchoolZone.moscow.start(of: first)
+            try await office.link(school.school, to: office.caterer)
+            _ = try await office.accountant.post("\(office.schoolPath)/holders", ["kind": "supplier"])
+            try await school.topUp(school.masha, 5_000, at: start)
+            let subsidy: GrantSubsidy = GrantSubsidy(
+                id: .v7(), child: school.masha, title: "Сироты", certificate: "У-17", issuer: "Опека", validFrom: first,
+                validUntil: school.today, purpose: .any, amount: .roubles(300), rhythm: .once, by: school.accountant)
+            _ = try await school.database.transaction { try subsidy.run(in: $0, school.outbox, at: start) }
+            let job: PublishMealMonths = PublishMealMonths(context: JobContext(school.database, school.outbox))
+            for day in first...(first + 6) {
+                let late: Int = Int.random(in: 0...min(2, first.days(until: day)), using: &dice)
+                let rate: Int64? = Bool.random(using: &dice) ? 5_000 : nil
+                try await school.lunch(school.masha, on: day - late, "все", 9_000, rate: rate, bookedOn: day)
+                for minutes in [1.0, 17, 40] where Bool.random(using: &dice) {
+                    _ = try await job.round(at: SchoolZone.moscow.start(of: day) + 12 * 3_600 + minutes * 60)
+                }
+                let exact: Money = try await school.database.read { try $0.supplierAccount(of: school.school).debt() }
+                try await expectEqual(office.debts().debt, exact.kopecks)
+            }
+            try await expect(office.debts().debt > 0)
+        }
+    }
+
+    @Test("CT-10: his accountant reads numbers and balances only while he holds the money, and keeps his statement")
+    func balances() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            let query: String = "contract-id=\(school.school.text)"
+            func statuses(_ reader: Browser) async throws -> Set<Int> {
+                var codes: Set<Int> = []
+                for page in ["balances", "balances.xlsx"] {
+                    try await codes.insert(reader.get("\(office.path)/\(page)?\(query)").status.code)
+                }
+                return codes
+            }
+            func read(_ page: String, _ more: String = "") async throws -> String {
+                try await office.bookkeeper.get("\(office.path)/\(page)?\(query)\(more)").body
+            }
+            try await office.link(school.school, to: office.caterer)
+            try await school.topUp(school.masha, 500, at: SchoolZone.moscow.start(of: school.october.first))
+            try await school.lunch(school.masha, on: school.october.first, "все", 11_000, rate: 8_000)
+            try await school.topUp(school.masha, 30)
+            try await expectEqual(statuses(office.bookkeeper), [404])
+            _ = try await office.accountant.post("\(office.schoolPath)/holders", ["kind": "supplier"])
+            try await expectEqual(statuses(office.bookkeeper), [200])
+            try await expect(!statuses(office.manager).contains(200))
+            try await expect(read("acts").contains("/balances?"))
+            let found: String = try await read("balances.json", "&q=0270000001")
+            expect(found.contains(#""balance":50000"#) && !found.contains("I44F2EUE") && !found.contains(school.masha.text))
+            try await expect(read("statement.json").contains(#""held":50000"#))
+            for text in try await office.bookkeeper.everyShape(of: "\(office.path)/statement", query: query) {
+                expect(!text.contains("0270000001") && !text.contains(office.schoolPath))
+            }
+
+            _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
+            try await expectEqual(statuses(office.bookkeeper), [404])
+            let later: String = try await read("statement.json")
+            expect(later.contains(#""closing":8000"#) && !later.contains(#""held":5"#))
+            try await expect(read("statement.json", "&last=2026-10").contains(#""held":47000"#))
         }
     }
 
