@@ -11,12 +11,15 @@ public struct BudgetDay: Sendable, Equatable {
         public let meals: [String]
         public let rate: Money
         public let isByGrade: Bool
+        /// The budget that pays; it changes no sum, so an estimate leaves it out.
+        public let budget: MealBudget?
 
-        public init(id: UUID, meals: [String], rate: Money, isByGrade: Bool) {
+        public init(id: UUID, meals: [String], rate: Money, isByGrade: Bool, budget: MealBudget? = nil) {
             self.id = id
             self.meals = meals
             self.rate = rate
             self.isByGrade = isByGrade
+            self.budget = budget
         }
     }
 

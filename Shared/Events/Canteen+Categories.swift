@@ -16,20 +16,87 @@ public enum MealCategoryKind: String, DescribedEnum {
     case home
 }
 
-/// What a category pays at most on each day, from one day until its next rate.
+/// How three budgets finance a rate together, in hundredths of a percent that add up to `whole`. It divides only reports.
+public struct BudgetPercentages: Codable, Sendable, Hashable {
+    public static let whole: Int = 10_000
+
+    public let federal: Int
+    public let regional: Int
+    public let municipal: Int
+
+    public init(federal: Int, regional: Int, municipal: Int) {
+        self.federal = federal
+        self.regional = regional
+        self.municipal = municipal
+    }
+
+    /// The percentages in the order of `MealBudget.allCases`.
+    public var all: [Int] { [federal, regional, municipal] }
+}
+
+/// For which grades and meals a rate pays, and from which budget.
+public struct MealTerms: Codable, Sendable, Equatable {
+    public var gradeFrom: Int
+    /// The highest grade, inclusive.
+    public var gradeTo: Int
+    /// breakfast, secondBreakfast, lunch, snack, dinner, secondDinner.
+    public var meals: [String]
+    /// The one budget that pays the caterer.
+    public var budget: MealBudget
+    /// None if the paying budget finances the rate alone.
+    public var percentages: BudgetPercentages?
+
+    public init(grades: ClosedRange<Int>, meals: [String], budget: MealBudget, percentages: BudgetPercentages? = nil) {
+        gradeFrom = grades.lowerBound
+        gradeTo = grades.upperBound
+        self.meals = meals
+        self.budget = budget
+        self.percentages = percentages
+    }
+
+    public var grades: ClosedRange<Int> {
+        get { gradeFrom...max(gradeFrom, gradeTo) }
+        set { (gradeFrom, gradeTo) = (newValue.lowerBound, newValue.upperBound) }
+    }
+}
+
+/// What a category pays at most on each day, and on which terms, from one day until its next rate.
 public struct MealRate: Codable, Sendable, Equatable {
     public let from: Day
-    public let amount: Money
+    public var amount: Money
+    /// None if the category's own grades, meals and budget hold.
+    public var terms: MealTerms?
 
-    public init(from: Day, amount: Money) {
+    public init(from: Day, amount: Money, terms: MealTerms? = nil) {
         self.from = from
         self.amount = amount
+        self.terms = terms
     }
 }
 
 extension [MealRate] {
     /// The rate of a day; nil before the first one.
-    public func amount(on day: Day) -> Money? { filter { $0.from <= day }.max { $0.from < $1.from }?.amount }
+    public func rate(on day: Day) -> MealRate? { filter { $0.from <= day }.max { $0.from < $1.from } }
+
+    /// Returns what a category with these rates offers a pupil of a grade on a day; nil if that day's rate is not for him.
+    public func category(_ id: UUID, isByGrade: Bool, inGrade grade: Int, on day: Day) -> BudgetDay.Category? {
+        guard let rate = rate(on: day), let terms = rate.terms, terms.grades.contains(grade) else { return nil }
+        return BudgetDay.Category(id: id, meals: terms.meals, rate: rate.amount, isByGrade: isByGrade, budget: terms.budget)
+    }
+
+    /// Sets the daily sum from a day on, with that day's terms. Following rates that changed only the terms get the sum too.
+    public mutating func setAmount(_ amount: Money, from day: Day) {
+        let former: MealRate? = rate(on: day)
+        var later: [MealRate] = filter { $0.from > day }.sorted { $0.from < $1.from }
+        let begun: MealRate = MealRate(from: day, amount: amount, terms: (former ?? later.first)?.terms)
+        var terms: MealTerms? = begun.terms
+        for place in later.indices {
+            guard later[place].amount == former?.amount, later[place].terms != terms else { break }
+            later[place].amount = amount
+            terms = later[place].terms
+        }
+        self = filter { $0.from < day } + [begun] + later
+    }
 }
 
 /// A school's category of free or subsidised meals (SM-2).
@@ -44,6 +111,7 @@ public struct MealCategoryChanged: VersionedEvent {
     /// The school's municipality, if it has itself entered a category of this title; none for a title in the school's own words.
     public let titledBy: UUID?
     public let kind: MealCategoryKind
+    /// The grades, meals and budget here are those of the day of the last change. They hold for each rate without terms of its own.
     public let gradeFrom: Int
     /// The highest grade, inclusive.
     public let gradeTo: Int
@@ -80,10 +148,12 @@ public struct MealCategoryChanged: VersionedEvent {
     public var aggregate: UUID { categoryID }
 
     public static var example: MealCategoryChanged {
-        MealCategoryChanged(
+        let percentages: BudgetPercentages = BudgetPercentages(federal: 0, regional: 9_550, municipal: 450)
+        let terms: MealTerms = MealTerms(grades: 5...11, meals: ["lunch"], budget: .regional, percentages: percentages)
+        return MealCategoryChanged(
             categoryID: Example.mealCategory, version: 2, schoolID: Example.school, title: "Малоимущие семьи", kind: .document,
-            gradeFrom: 5,
-            gradeTo: 11, meals: ["lunch"], budget: .regional, rates: [MealRate(from: Example.day, amount: Money(kopecks: 8_200))],
+            gradeFrom: 5, gradeTo: 11, meals: ["lunch"], budget: .regional,
+            rates: [MealRate(from: Example.day, amount: Money(kopecks: 8_200), terms: terms)],
             validUntil: Example.lastDay, ended: false, titledBy: Example.municipality)
     }
 }
@@ -184,8 +254,11 @@ public struct MealCover: Codable, Sendable, Equatable {
     public let rate: Money
     /// True for a category by grade.
     public let isByGrade: Bool?
+    /// The budget that pays on the meal's day; without it Ledger asks its copy of the category.
+    public let budget: MealBudget?
 
-    public init(categoryID: UUID, rate: Money, isByGrade: Bool? = nil) {
+    public init(categoryID: UUID, rate: Money, isByGrade: Bool? = nil, budget: MealBudget? = nil) {
+        self.budget = budget
         self.categoryID = categoryID
         self.rate = rate
         self.isByGrade = isByGrade
@@ -223,7 +296,7 @@ public struct MealBenefit: Codable, Sendable, Equatable {
     }
 
     static var example: MealBenefit {
-        let cover = MealCover(categoryID: Example.mealCategory, rate: Money(kopecks: 8_200), isByGrade: true)
+        let cover = MealCover(categoryID: Example.mealCategory, rate: Money(kopecks: 8_200), isByGrade: true, budget: .regional)
         return MealBenefit(
             schoolID: Example.school, grade: 7, portions: [CoveredPortion(meal: "lunch", price: Money(kopecks: 10_450), covers: [cover])])
     }

@@ -11,7 +11,7 @@ public enum RecountCause: String, DescribedEnum {
     case raised
     /// The budget pays less than it had.
     case lowered
-    /// The budget pays the same, by another category.
+    /// The budget pays the same, by another category or from another budget.
     case reassigned
 }
 
