@@ -21,11 +21,11 @@ group by m.id, menu.day;
 
 -- No pupil of the demo has two categories.
 create temporary table held as
-select e.person_id, day, e.kind, c.id as category_id, c.meals, own.ration,
-    (select r.amount_kopecks from canteen.meal_rate r where r.category_id = c.id and r.from_on <= day order by r.from_on desc limit 1) as rate
+select e.person_id, day, e.kind, c.id as category_id, r.meals, own.ration, r.amount_kopecks as rate, r.budget
 from canteen.entitled e join canteen.meal_category c on c.id = e.category_id
 left join canteen.subsidy_ration own on own.school_id = c.school_id and own.title = c.title
-join unnest(:'days'::date[]) day on day between e.from_on and e.until_on;
+join unnest(:'days'::date[]) day on day between e.from_on and e.until_on
+cross join lateral (select * from canteen.dated_rate where category_id = c.id and from_on <= day order by from_on desc limit 1) r;
 
 create temporary table pupil as
 select p.id, p.school_id, p.class_id, p.roster_number as number, c.grade, p.roster_number = any(:'family'::text[]) as is_of_family,
@@ -48,7 +48,8 @@ select sale.id as sale_id, pg_temp.derived(sale.id, 'attempt 1') as charge_id, p
     jsonb_build_array(jsonb_build_object('meal', s.meal, 'ration', s.ration, 'price', s.price, 'quantity', 1)) as portions,
     case when covered.is_covered then jsonb_build_object(
         'schoolID', p.school_id, 'grade', p.grade, 'portions', jsonb_build_array(jsonb_build_object(
-            'meal', s.meal, 'price', s.price, 'covers', jsonb_build_array(jsonb_build_object('categoryID', h.category_id, 'rate', h.rate)))))
+            'meal', s.meal, 'price', s.price, 'covers', jsonb_build_array(
+                jsonb_build_object('categoryID', h.category_id, 'rate', h.rate, 'budget', h.budget)))))
     end as benefit
 from pupil p cross join unnest(:'days'::date[]) as school (day)
 left join held h on h.person_id = p.id and h.day = school.day

@@ -30,8 +30,13 @@ struct CategoriesPage: Page {
     /// The municipality's categories that do not hold at this school yet.
     let townChoices: [TownChoice]
     let taking: String
-    /// Why a municipality's category was not added.
+    let linkFrom: Field
+    /// Why a municipality's category was not added, or an offered document not confirmed.
     let townRefusal: String?
+    /// The documents that pupils have brought from other schools of the municipality; empty for a reader who gives no categories.
+    let offeredDocuments: [OfferedDocument.Row]
+    let confirming: String
+    let isSaved: Bool
     /// The address for importing a list of children; nil while no category needs documents, and for the accountant.
     let lists: String?
     /// The address of the opening balances; nil for all but the heads.
@@ -53,12 +58,15 @@ extension CategoriesPage {
         let town: TownOffer
         let mayGive: Bool
         let mayLoadBalances: Bool
+        var offered: [OfferedDocument] = []
     }
 
     /// - Parameter school: nil for the request's school.
     init(for visit: Visit, school: UUID?, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        townRefusal = errors[FollowTown.town]
-        let form = try await FormRenderer(for: visit, errors: errors).ifSent(townRefusal == nil)
+        townRefusal = errors[FollowTown.town] ?? errors[OfferedDocumentForm.document]
+        let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let isTaking: Bool = sent.reader?.has(FollowTown.town) == true
+        let form: FormRenderer = sent.ifSent(townRefusal == nil && !isTaking)
         let read = try await database.read { tx in
             let schools = try Directory.schools(of: visit.viewer.at(nil), .keepMealCategories, in: tx)
             let chosen: SchoolRecord = try schools.first { $0.id == school } ?? visit.school(among: schools)
@@ -73,12 +81,16 @@ extension CategoriesPage {
                 from entitled e left join lateral (select * from meal_entitlement own where own.id = e.entitlement_id offset 0) d on true
                 where e.school_id = \(chosen.id) and \(today) between e.from_on and e.until_on group by e.category_id
                 """, as: UUID.self, Int.self, Int.self)
-            return try Reading(
+            var reading: Reading = try Reading(
                 school: chosen, categories: MealCategory.all(of: chosen.id, in: tx), counts: counts,
                 town: TownOffer(to: chosen.id, in: tx),
                 mayGive: Directory.decide(visit.viewer, .giveMealCategories, about: .school(chosen.id), on: today, in: tx) == .allowed,
                 mayLoadBalances: Directory.decide(visit.viewer, .loadOpeningBalances, about: .school(chosen.id), on: today, in: tx)
                     == .allowed)
+            if reading.mayGive, !reading.town.links.isEmpty {
+                reading.offered = try OfferedDocument.all(to: chosen, among: reading.categories, on: today, in: tx)
+            }
+            return reading
         }
         let today = read.school.zone.day(of: visit.now)
         title = visit.tr("Free meals")
@@ -88,14 +100,18 @@ extension CategoriesPage {
             let children = count?.children ?? 0
             let ending = count?.ending ?? 0
             return Row(
-                id: category.id, title: category.title, address: category.address, summary: category.summary(visit),
+                id: category.id, title: category.title, address: category.address, summary: category.summary(on: today, visit),
                 rate: category.rateWords(on: today, visit),
                 childrenText: visit.trn(children, "%d child", "%d children"),
                 ending: ending == 0 ? nil : .wait(visit.tr("documents that end soon: %@", ending)),
                 isOfTown: read.town.isFollowed(by: category.id))
         }
-        townChoices = read.town.waiting(on: today).map { TownChoice($0, on: today, visit) }
+        townChoices = read.town.waiting(on: today).map { TownChoice($0, read.town, on: today, visit) }
         taking = Routes.address("/canteen/schools/{school}/town-categories", read.school.id)
+        linkFrom = sent.ifSent(isTaking).field(FollowTown.from, today)
+        offeredDocuments = read.offered.map { $0.row(visit) }
+        confirming = Routes.address("/canteen/schools/{school}/offered-documents", read.school.id)
+        isSaved = visit.isAsked(.saved)
         lists = read.mayGive && read.categories.contains { $0.kind != .grade } ? ListDoor.categories.address(of: read.school.id) : nil
         openingBalances = read.mayLoadBalances ? Routes.address("/canteen/schools/{school}/opening-balances", read.school.id) : nil
         address = Routes.address("/canteen/schools/{school}/categories", read.school.id)
@@ -105,7 +121,7 @@ extension CategoriesPage {
         let first = MealCategory(
             id: token, schoolID: read.school.id, title: visit.tr("Hot meals in grades 1 to 4"), kind: .grade, grades: 1...4,
             meals: [.breakfast, .lunch], budget: .federal, rates: [])
-        fields = CategoryFields(categories.isEmpty ? first : nil, form)
+        fields = CategoryFields(categories.isEmpty ? first : nil, on: today, form)
         kind = form.field(CategoryForm.inputs.kind, categories.isEmpty ? .grade : .document)
         rate = form.field(CategoryForm.rate.amount)
         rateFrom = form.field(CategoryForm.rate.from, today)

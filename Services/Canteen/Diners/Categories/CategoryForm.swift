@@ -13,9 +13,10 @@ struct CategoryForm {
 
     static let inputs = CategoryInputs()
     static let rate = RateInputs()
-    private static let common: any Inputs = inputs.title.and(inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget)
+    private static let common: any Inputs = inputs.title.and(
+        inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, inputs.federal, inputs.regional, inputs.municipal)
     static let making: any Inputs = common.and(inputs.token, inputs.kind, rate.amount, rate.from)
-    static let changing: any Inputs = common.and(inputs.until)
+    static let changing: any Inputs = common.and(inputs.termsFrom, inputs.until)
     let database: Database
     let outbox: Outbox
 
@@ -45,19 +46,32 @@ struct CategoryForm {
     static func made(_ reader: FormReader, of owner: UUID, _ visit: Visit) throws -> MealCategory {
         let (title, kind, first, last, ticked, budget, amount, from) = try reader.read(
             inputs.title, inputs.kind, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, rate.amount, rate.from)
-        return MealCategory(
+        var category: MealCategory = MealCategory(
             id: reader.form.newID("meal category", of: owner, token: inputs.token.name, at: visit.now), schoolID: owner, title: title,
             kind: kind, grades: try grades(first, last, visit), meals: try meals(ticked, of: kind, visit), budget: budget,
             rates: [MealRate(from: from, amount: amount)])
+        category.rates[0].terms?.percentages = try percentages(in: reader, of: kind, visit)
+        return category
     }
 
+    /// Changes the title and the last day, and the terms from the form's day or else from today.
+    ///
+    /// A form that lacks the fields of the percentages leaves them alone.
     static func editOfTerms(_ visit: Visit) async throws -> Edit {
-        let (title, first, last, meals, budget, until) = try await visit.formReader().read(
-            inputs.title, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, inputs.until)
+        let reader: FormReader = try await visit.formReader()
+        let (title, first, last, ticked, budget, from, until) = try reader.read(
+            inputs.title, inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, inputs.termsFrom, inputs.until)
         let grades = try Self.grades(first, last, visit)
+        let day: Day = from ?? visit.today
+        let isStated: Bool = inputs.percentages.contains { reader.has($0) }
         return { category in
-            (category.title, category.grades, category.budget, category.validUntil) = (title, grades, budget, until)
-            category.meals = try Self.meals(meals, of: category.kind, visit)
+            var terms: MealTerms = category.terms(on: day)
+            terms.grades = grades
+            terms.meals = try Self.meals(ticked, of: category.kind, visit).map(\.rawValue)
+            terms.budget = budget
+            if isStated { terms.percentages = try Self.percentages(in: reader, of: category.kind, visit) }
+            category.change(to: terms, from: day, today: visit.today)
+            (category.title, category.validUntil) = (title, until)
         }
     }
 
@@ -70,14 +84,14 @@ struct CategoryForm {
         let (amount, from) = try reader.read(rate.amount, rate.from)
         let isConfirmed: Bool = reader[rate.confirmed] == amount
         return { category in
-            let last: Money = (category.rates.last { $0.from <= from } ?? category.rates.first)?.amount ?? amount
+            let last: Money = (category.rates.rate(on: from) ?? category.rates.first)?.amount ?? amount
             guard isConfirmed || (max(amount, last) - min(amount, last)) * 2 <= last else {
                 let question: String = visit.tr(
                     "Not saved yet: %@ differs from the last rate, %@, by more than half. If it is right, press «Set the rate» again.",
                     visit.format.money(amount), visit.format.money(last))
                 throw FieldErrors(rate.confirmed, question)
             }
-            category.rates = category.rates.filter { $0.from != from } + [MealRate(from: from, amount: amount)]
+            category.rates.setAmount(amount, from: from)
         }
     }
 
@@ -97,9 +111,9 @@ struct CategoryForm {
             }
             // A link may be left from a municipality that the school has left.
             try TownLink.remove(of: id, in: tx)
-            let before = category
+            let begins: Day? = category.rates.first?.from
             try change(&category)
-            try save(category, ratesChanged: category.rates != before.rates, visit, in: tx)
+            try save(category, ratesChanged: category.rates.first?.from != begins, visit, in: tx)
         }
         return .seeOther(Routes.address("/canteen/schools/{school}/categories/{category}", school, id, query: ["saved": "1"]))
     }
@@ -125,6 +139,17 @@ struct CategoryForm {
     private static func grades(_ first: Int, _ last: Int, _ visit: Visit) throws -> ClosedRange<Int> {
         guard first <= last else { throw FieldErrors(inputs.gradeTo, visit.tr("The last grade is below the first.")) }
         return first...last
+    }
+
+    private static func percentages(in reader: FormReader, of kind: MealCategoryKind, _ visit: Visit) throws -> BudgetPercentages? {
+        let (federal, regional, municipal) = try reader.read(inputs.federal, inputs.regional, inputs.municipal)
+        guard kind != .home, federal ?? regional ?? municipal != nil else { return nil }
+        let stated: BudgetPercentages = BudgetPercentages(federal: federal ?? 0, regional: regional ?? 0, municipal: municipal ?? 0)
+        let sum: Int = stated.all.reduce(0, +)
+        guard sum == BudgetPercentages.whole else {
+            throw FieldErrors(inputs.federal, visit.tr("The percentages add up to %@, and not to 100.", BudgetPercentages.text(sum)))
+        }
+        return stated
     }
 
     private static func meals(_ ticked: [MealKind], of kind: MealCategoryKind, _ visit: Visit) throws -> [MealKind] {

@@ -15,6 +15,27 @@ struct CategoryInputs: Inputs {
     let budget = Input.choice("budget", .tr("Whose budget"), of: MealBudget.allCases) { $0.phrase }
     let until = Input.day("last-day", .tr("Last day of the category"), hint: .tr("Empty: no end is set.")).within(days: -400...4000)
         .optional
+    let termsFrom: Input<Day?> = Input.day(
+        "terms-from", .tr("New grades, meals and budget hold from"),
+        hint: .tr("Earlier days keep their terms. Meals that are charged already go to the accountant's recount.")
+    ).within(days: -800...800).optional
+    let federal: Input<Int?> = Self.percentage("percent-federal", .tr("Federal budget, %"))
+    let regional: Input<Int?> = Self.percentage("percent-regional", .tr("Regional budget, %"))
+    let municipal: Input<Int?> = Self.percentage("percent-municipal", .tr("Municipal budget, %"))
+
+    var percentages: [Input<Int?>] { [federal, regional, municipal] }
+
+    /// Returns a field that reads hundredths of a percent.
+    private static func percentage(_ name: String, _ label: Phrase) -> Input<Int?> {
+        Input<String>.line(name, label, maximumLength: 12).assisted(inputMode: "decimal").converted(
+            .tr("Enter a number from 0 to 100, with at most two decimals."),
+            read: { (text: String) -> Int? in
+                let number: String = text.replacing("%", with: "")
+                guard !number.contains(where: \.isLetter), let hundredths = Money(number)?.kopecks else { return nil }
+                return (0...Int64(BudgetPercentages.whole)).contains(hundredths) ? Int(hundredths) : nil
+            }, written: BudgetPercentages.text
+        ).optional
+    }
 }
 
 /// The fields of a daily rate.
@@ -75,20 +96,35 @@ extension MealBudget {
     }
 }
 
-extension MealRate {
-    /// Returns the rate as text: «90 ₽ в день с 1 января».
-    func words(on today: Day, _ visit: Visit) -> String {
-        visit.tr("%@ a day from %@", visit.format.money(amount), visit.format.date(from, thisYear: today.year))
+extension BudgetPercentages {
+    /// Returns hundredths of a percent as a number: «86», «86,50».
+    static func text(_ hundredths: Int) -> String {
+        let rest: Int = hundredths % 100
+        return rest == 0 ? "\(hundredths / 100)" : "\(hundredths / 100),\(rest / 10)\(rest % 10)"
+    }
+}
+
+extension MealTerms {
+    /// Returns a one-line description: «1–4 классы · всем ученикам · завтрак · федеральный бюджет».
+    func summary(of kind: MealCategoryKind?, _ visit: Visit) -> String {
+        let who: String = grades.count == 1 ? visit.tr("grade %@", gradeFrom) : visit.tr("grades %@–%@", gradeFrom, gradeTo)
+        let what: String = mealKinds.map { visit.tr($0.title).lowercased() }.joined(separator: ", ")
+        let shares: String? = percentages.map {
+            visit.tr("shares in reports: %@", $0.all.map { BudgetPercentages.text($0) + "\u{A0}%" }.joined(separator: " / "))
+        }
+        return [who, kind?.phrase.text(for: visit) ?? "", what, budget.phrase.text(for: visit), shares ?? ""].filter { !$0.isEmpty }
+            .joined(separator: " · ")
     }
 }
 
 extension MealCategory {
-    /// Returns a one-line description: «1–4 классы · всем ученикам · завтрак · федеральный бюджет».
-    func summary(_ visit: Visit) -> String {
-        let who =
-            grades.count == 1 ? visit.tr("grade %@", grades.lowerBound) : visit.tr("grades %@–%@", grades.lowerBound, grades.upperBound)
-        let what = meals.map { visit.tr($0.title).lowercased() }.joined(separator: ", ")
-        return [who, kind.phrase.text(for: visit), what, budget.phrase.text(for: visit)].filter { !$0.isEmpty }.joined(separator: " · ")
+    /// Returns the terms of a day in one line.
+    func summary(on day: Day, _ visit: Visit) -> String { terms(on: day).summary(of: kind, visit) }
+
+    /// Returns a rate as text, «90 ₽ в день с 1 января», with its terms if the rates differ in them.
+    func words(of rate: MealRate, on today: Day, _ visit: Visit) -> String {
+        let sum: String = visit.tr("%@ a day from %@", visit.format.money(rate.amount), visit.format.date(rate.from, thisYear: today.year))
+        return rates.allSatisfy { $0.terms == rate.terms } ? sum : sum + " · " + terms(on: rate.from).summary(of: nil, visit)
     }
 
     /// Returns today's rate as text («71,09 ₽ в день»), or why the category pays nothing today.
@@ -116,17 +152,24 @@ struct CategoryFields: Encodable, Sendable {
     let meals: [Meal]
     let mealsWrong: String?
     let budget: Field
+    let percentages: [Field]
+    let arePercentagesOpen: Bool
 
-    init(_ category: MealCategory?, _ form: FormRenderer) {
+    /// - Parameter today: the day whose terms the fields show.
+    init(_ category: MealCategory?, on today: Day, _ form: FormRenderer) {
         let inputs = CategoryForm.inputs
-        let ticked = form.reader.map { $0[inputs.meals] ?? [] } ?? category?.meals ?? [.lunch]
+        let terms: MealTerms = category?.terms(on: today) ?? MealTerms(grades: 1...11, meals: [MealKind.lunch.rawValue], budget: .regional)
+        let ticked = form.reader.map { $0[inputs.meals] ?? [] } ?? terms.mealKinds
         name = form.field(inputs.title, category?.title)
-        gradeFrom = form.field(inputs.gradeFrom, category?.grades.lowerBound ?? 1)
-        gradeTo = form.field(inputs.gradeTo, category?.grades.upperBound ?? 11)
+        gradeFrom = form.field(inputs.gradeFrom, terms.gradeFrom)
+        gradeTo = form.field(inputs.gradeTo, terms.gradeTo)
         meals =
             category?.kind == .home
             ? [] : MealKind.allCases.map { Meal(value: $0.rawValue, title: form.visit.tr($0.title), isTicked: ticked.contains($0)) }
         mealsWrong = form.errors[inputs.meals]
-        budget = form.field(inputs.budget, category?.budget ?? .regional)
+        budget = form.field(inputs.budget, terms.budget)
+        let stated: [(Input<Int?>, Int?)] = inputs.percentages.enumerated().map { ($1, terms.percentages?.all[$0]) }
+        percentages = category?.kind == .home ? [] : stated.map { form.field($0, $1) }
+        arePercentagesOpen = stated.contains { !form.text($0, $1).isEmpty }
     }
 }

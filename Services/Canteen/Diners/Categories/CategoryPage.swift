@@ -73,6 +73,7 @@ struct CategoryPage: Page {
     let address: String
     let isCategoryOpen: Bool
     let fields: CategoryFields
+    let termsFrom: Field
     let lastDay: Field
     /// The address that deletes the category; nil once the category is in use.
     let deletion: String?
@@ -84,6 +85,8 @@ struct CategoryPage: Page {
     /// The municipality's categories to which this one can be linked.
     let townChoices: [TownChoice]
     let linking: String
+    let linkFrom: Field
+    let isLinkOpen: Bool
     /// Why a link, or a change of a linked category, was refused.
     let townRefusal: String?
 }
@@ -115,7 +118,9 @@ extension CategoryPage {
             mayGive = try Directory.decide(visit.viewer, .giveMealCategories, about: .school(school), on: today, in: tx) == .allowed
         }
 
-        func isOfGrades(_ child: ChildRecord) -> Bool { child.className.map { category.grades.contains($0.grade) } ?? false }
+        func isOfGrades(_ child: ChildRecord) -> Bool {
+            child.className.map { category.isFor(grade: $0.grade, since: today) } ?? false
+        }
     }
 
     init(for visit: Visit, _ database: Database, refused: Refused? = nil, errors: FieldErrors = FieldErrors()) async throws {
@@ -127,11 +132,12 @@ extension CategoryPage {
         func form(_ one: Refused) -> FormRenderer { one == refused ? sent : FormRenderer(for: visit, typed: nil) }
         (title, id, address) = (category.title, category.id, category.address)
         back = Routes.address("/canteen/schools/{school}/categories", school)
-        (summary, rateToday) = (category.summary(visit), category.rateWords(on: today, visit))
+        (summary, rateToday) = (category.summary(on: today, visit), category.rateWords(on: today, visit))
         rule = Self.rule(of: category.kind, visit)
         let eligible = read.pupils.filter(read.isOfGrades)
         let holding = Set(read.documents.filter { $0.validFrom <= today && today <= $0.lastDay }.map(\.personID))
-        children = category.rate(on: today) == nil ? 0 : eligible.count { category.kind == .grade || holding.contains($0.id) }
+        let covered: [ChildRecord] = eligible.filter { category.terms(on: today).grades.contains($0.className?.grade ?? 0) }
+        children = category.rate(on: today) == nil ? 0 : covered.count { category.kind == .grade || holding.contains($0.id) }
         holders = read.mayGive ? Self.holders(read, visit) : []
         let given = holders.first { $0.id == visit.query(Self.given) }
         saved = visit.isAsked(.saved) ? visit.tr("Saved") + (given.map { ": \($0.name), \($0.term)" } ?? "") : nil
@@ -141,13 +147,15 @@ extension CategoryPage {
         givers = isGiven && !read.mayGive ? visit.tr("The social pedagogue, a deputy head or the director enters who has it.") : nil
         let isLinked: Bool = read.town.isFollowed(by: category.id)
         unlinking = isLinked ? Routes.address("/canteen/schools/{school}/categories/{category}/link/end", school, category.id) : nil
-        townChoices = read.town.choices(for: category).map { TownChoice($0, for: category, on: today, visit) }
+        townChoices = read.town.choices(for: category).map { TownChoice($0, for: category, read.town, on: today, visit) }
         linking = Routes.address("/canteen/schools/{school}/categories/{category}/link", school, category.id)
+        linkFrom = form(.link).field(FollowTown.from, today)
+        isLinkOpen = refused == .link
         townRefusal = errors[FollowTown.town]
         rates = category.rates.reversed().map {
             Rate(
                 from: $0.from,
-                words: $0.words(on: today, visit),
+                words: category.words(of: $0, on: today, visit),
                 isRemovable: category.rates.count > 1 && !isLinked,
                 touchedByRemoval: Routes.address(
                     "/ledger/schools/{school}/touched-charges/rate", school, query: ["category": category.id, "removed": $0.from]))
@@ -161,7 +169,8 @@ extension CategoryPage {
         rateQuestion = CategoryForm.rate.question(in: form(.rate))
         isCategoryOpen = refused == .category || refused == .deletion
         let own = refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : form(.category)
-        fields = CategoryFields(category, own)
+        fields = CategoryFields(category, on: today, own)
+        termsFrom = own.field(CategoryForm.inputs.termsFrom, today)
         lastDay = own.field(CategoryForm.inputs.until, category.validUntil)
         deletion =
             read.isInUse || isLinked ? nil : Routes.address("/canteen/schools/{school}/categories/{category}/deletion", school, category.id)

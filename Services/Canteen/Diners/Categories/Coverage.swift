@@ -11,6 +11,7 @@ struct Coverage: Sendable, Equatable {
         let meals: [MealKind]
         let rate: Money
         var isByGrade = false
+        var budget: MealBudget?
         /// How much the category has paid for the child that day, by Ledger's latest events.
         let paid: Money
 
@@ -46,7 +47,7 @@ struct Coverage: Sendable, Equatable {
     func benefit(for portions: [SoldPortions], but seconds: Set<MealKind> = []) -> MealBenefit? {
         let covered = MealKind.allCases.filter { !seconds.contains($0) }.compactMap { meal -> CoveredPortion? in
             let covers = categories.filter { $0.meals.contains(meal) }
-                .map { MealCover(categoryID: $0.id, rate: $0.rate, isByGrade: $0.isByGrade ? true : nil) }
+                .map { MealCover(categoryID: $0.id, rate: $0.rate, isByGrade: $0.isByGrade ? true : nil, budget: $0.budget) }
             guard !covers.isEmpty, let price = portions.filter({ $0.meal == meal.rawValue }).map(\.price).max() else { return nil }
             return CoveredPortion(meal: meal.rawValue, price: price, covers: covers)
         }
@@ -78,15 +79,15 @@ struct Coverage: Sendable, Equatable {
     /// - Parameter held: the condition on a row `e` of `entitled` and its category `c`.
     static func rows(of children: [UUID], at school: UUID, on day: Day, among entitled: SQL? = nil, held: SQL = "true") -> SQL {
         """
-        select e.person_id, e.grade, c.id, c.meals, e.kind = 'grade' as is_by_grade,
-            (select r.amount_kopecks from meal_rate r where r.category_id = c.id and r.from_on <= \(day)
-                order by r.from_on desc limit 1) as rate,
+        select e.person_id, e.grade, c.id, rate.meals, e.kind = 'grade' as is_by_grade, rate.amount_kopecks as rate, rate.budget,
             (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
                 where p.person_id = e.person_id and p.day = \(day) and p.category_id = c.id) as paid
         from \(entitled ?? EntitledAtMeals.rows(of: children, on: day)) e
         join meal_category c on c.id = e.category_id
+        cross join lateral \(EntitledAtMeals.rate(of: "c.id", on: "\(day)")) rate
         where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind <> 'home' and \(held)
-        order by e.kind <> 'grade', cardinality(c.meals), c.id
+            and e.grade between rate.grade_from and rate.grade_to
+        order by e.kind <> 'grade', cardinality(rate.meals), c.id
         """
     }
 
@@ -109,7 +110,7 @@ extension Coverage {
     init(row: DatabaseRow, at school: UUID) throws {
         let category: Category = try Category(
             id: row["id"], meals: row["meals", as: [String].self].compactMap(MealKind.init), rate: row["rate"],
-            isByGrade: row["is_by_grade"], paid: row["paid"])
+            isByGrade: row["is_by_grade"], budget: MealBudget(rawValue: row["budget"]), paid: row["paid"])
         try self.init(school: school, grade: row["grade"], categories: [category])
     }
 }

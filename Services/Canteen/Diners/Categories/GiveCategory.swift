@@ -48,7 +48,8 @@ struct GiveCategory {
     @discardableResult
     func run(on today: Day, in transaction: borrowing Transaction, outbox: Outbox) throws -> (given: MealEntitlement, isNews: Bool) {
         guard category.kind != .grade else { throw Refused.needsNoDocument }
-        guard child.schoolID == category.schoolID, child.className.map({ category.grades.contains($0.grade) }) == true else {
+        let first: Day = min(validFrom ?? today, today)
+        guard child.schoolID == category.schoolID, let grade = child.className?.grade, category.isFor(grade: grade, since: first) else {
             throw Refused.otherGrade
         }
         let held = try MealEntitlement.all(in: category.id, of: child.id, in: transaction)

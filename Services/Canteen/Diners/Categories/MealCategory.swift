@@ -11,19 +11,46 @@ struct MealCategory: Sendable, Equatable {
     let schoolID: UUID
     var title: String
     let kind: MealCategoryKind
-    var grades: ClosedRange<Int>
-    /// The covered meals, in the order of the day; empty for children taught at home.
-    var meals: [MealKind]
-    var budget: MealBudget
-    /// The daily rates, oldest first; the category starts with the first rate.
+    /// The daily rates with their terms, oldest first; the category starts with the first rate.
     var rates: [MealRate]
     /// The category's last day; nil if no end is set.
     var validUntil: Day?
     var version: Int64 = 0
     var isDeleted = false
+    /// The terms of each rate that has none of its own. They are stored as those of the day of the last change.
+    var standing: MealTerms
 
     /// Returns the most that the category pays for a child on a day; nil outside the category's term.
-    func rate(on day: Day) -> Money? { validUntil.map { $0 < day } == true ? nil : rates.amount(on: day) }
+    func rate(on day: Day) -> Money? { validUntil.map { $0 < day } == true ? nil : rates.rate(on: day)?.amount }
+
+    /// Returns the grades, meals and budget of a day; before the first rate, that rate's.
+    func terms(on day: Day) -> MealTerms { (rates.rate(on: day) ?? rates.first)?.terms ?? standing }
+
+    /// Whether it is for a grade on a day or on a later one.
+    func isFor(grade: Int, since day: Day) -> Bool {
+        ([day] + rates.map(\.from).filter { $0 > day }).contains { terms(on: $0).grades.contains(grade) }
+    }
+
+    /// Gives it other terms from a day on; the daily sums and all earlier days stay.
+    ///
+    /// A form shows today's terms. What it leaves as it is both today and on that day is not changed on any day.
+    mutating func change(to new: MealTerms, from day: Day, today: Day) {
+        let shown: [MealTerms] = [terms(on: day), terms(on: today)]
+        if let rate = rates.rate(on: day), rate.from < day, shown[0] != new {
+            rates = (rates + [MealRate(from: day, amount: rate.amount, terms: shown[0])]).sorted { $0.from < $1.from }
+        }
+        func apply<Value: Equatable>(_ field: WritableKeyPath<MealTerms, Value>) {
+            guard shown.contains(where: { $0[keyPath: field] != new[keyPath: field] }) else { return }
+            for place in rates.indices where rates[place].from >= day { rates[place].terms?[keyPath: field] = new[keyPath: field] }
+        }
+        apply(\.grades)
+        apply(\.meals)
+        apply(\.budget)
+        apply(\.percentages)
+        // A change that is moved to an earlier day, or taken back, leaves no rate that repeats the one before it.
+        let repeated: [Day] = zip(rates, rates.dropFirst()).filter { $0.amount == $1.amount && $0.terms == $1.terms }.map(\.1.from)
+        if shown[0] != new { rates.removeAll { $0.from >= day && repeated.contains($0.from) } }
+    }
 
     /// Returns the events of some categories, each of which says whether the school's municipality has worded its title (CT-1).
     static func events(of categories: [MealCategory], in transaction: borrowing Transaction) throws -> [MealCategoryChanged] {
@@ -34,7 +61,7 @@ struct MealCategory: Sendable, Equatable {
             let town: UUID? = schools.first { $0.id == one.schoolID }?.municipalityID
             return MealCategoryChanged(
                 categoryID: one.id, version: one.version, schoolID: one.schoolID, title: one.title, kind: one.kind,
-                gradeFrom: one.grades.lowerBound, gradeTo: one.grades.upperBound, meals: one.meals.map(\.rawValue), budget: one.budget,
+                gradeFrom: one.standing.gradeFrom, gradeTo: one.standing.gradeTo, meals: one.standing.meals, budget: one.standing.budget,
                 rates: one.rates, validUntil: one.validUntil, ended: one.isDeleted,
                 titledBy: worded.contains { $0.0 == town && $0.1 == one.title } ? town : nil)
         }
@@ -63,7 +90,8 @@ struct MealCategory: Sendable, Equatable {
         try transaction.records(
             """
             select c.id, c.school_id, c.version, c.title, c.kind, c.grade_from, c.grade_to, c.meals, c.budget, c.valid_until, c.ended,
-                (select coalesce(jsonb_agg(jsonb_build_object('from', r.from_on, 'amount', r.amount_kopecks) order by r.from_on), '[]')
+                (select coalesce(jsonb_agg(
+                    jsonb_build_object('from', r.from_on, 'amount', r.amount_kopecks, 'terms', r.terms) order by r.from_on), '[]')
                     from meal_rate r where r.category_id = c.id) as rates
             from meal_category c where \(condition)
             """
@@ -80,4 +108,23 @@ struct MealCategory: Sendable, Equatable {
             budget: MealBudget(rawValue: row["budget"]) ?? .municipal, rates: row["rates", as: JSON<[MealRate]>.self].value,
             validUntil: row["valid_until"], version: row["version"], isDeleted: row["ended"])
     }
+}
+
+extension MealCategory {
+    /// Makes a category whose rates without terms of their own get these grades, meals and budget.
+    init(
+        id: UUID, schoolID: UUID, title: String, kind: MealCategoryKind, grades: ClosedRange<Int>, meals: [MealKind], budget: MealBudget,
+        rates: [MealRate], validUntil: Day? = nil, version: Int64 = 0, isDeleted: Bool = false
+    ) {
+        let terms: MealTerms = MealTerms(grades: grades, meals: meals.map(\.rawValue), budget: budget)
+        self.init(
+            id: id, schoolID: schoolID, title: title, kind: kind,
+            rates: rates.map { MealRate(from: $0.from, amount: $0.amount, terms: $0.terms ?? terms) }, validUntil: validUntil,
+            version: version, isDeleted: isDeleted, standing: terms)
+    }
+}
+
+extension MealTerms {
+    /// The covered meals, in the order of the day; none for children taught at home.
+    var mealKinds: [MealKind] { meals.compactMap(MealKind.init) }
 }

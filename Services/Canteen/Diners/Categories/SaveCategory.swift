@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -29,23 +30,26 @@ struct SaveCategory {
         if category.isDeleted, try Self.isInUse(category, in: transaction) { throw Refused.isInUse }
         guard before != category || isBeingLinked else { return }
         let id = category.id
-        let meals = category.meals.map(\.rawValue)
+        category.standing = category.terms(on: try Directory.zone(of: category.schoolID, in: transaction).day(of: Date()))
+        let terms: MealTerms = category.standing
+        let isVaried: Bool = category.rates.contains { $0.terms?.grades != terms.grades || $0.terms?.meals != terms.meals }
         category.version =
             try transaction.first(
                 """
-                insert into meal_category as known (id, school_id, title, kind, grade_from, grade_to, meals, budget, valid_until, ended)
-                values (\(id), \(category.schoolID), \(category.title), \(category.kind.rawValue), \(category.grades.lowerBound),
-                    \(category.grades.upperBound), \(meals), \(category.budget.rawValue), \(category.validUntil), \(category.isDeleted))
+                insert into meal_category as known
+                    (id, school_id, title, kind, grade_from, grade_to, meals, budget, valid_until, ended, is_varied)
+                values (\(id), \(category.schoolID), \(category.title), \(category.kind.rawValue), \(terms.gradeFrom),
+                    \(terms.gradeTo), \(terms.meals), \(terms.budget.rawValue), \(category.validUntil), \(category.isDeleted), \(isVaried))
                 on conflict (id) do update set title = excluded.title, grade_from = excluded.grade_from, grade_to = excluded.grade_to,
                     meals = excluded.meals, budget = excluded.budget, valid_until = excluded.valid_until, ended = excluded.ended,
-                    version = known.version + 1
+                    is_varied = excluded.is_varied, version = known.version + 1
                 returning version
                 """, as: Int64.self) ?? 1
         try transaction.execute("delete from meal_rate where category_id = \(id)")
         try transaction.execute(
             """
-            insert into meal_rate (category_id, from_on, amount_kopecks)
-            select \(id), * from unnest(\(category.rates.map(\.from)), \(category.rates.map(\.amount)))
+            insert into meal_rate (category_id, from_on, amount_kopecks, terms)
+            select \(id), * from jsonb_to_recordset(\(JSON(category.rates))) rate ("from" date, amount bigint, terms jsonb)
             """)
         if let before, before.title != category.title {
             try Self.copyRations(from: before.title, to: category.title, at: category.schoolID, in: transaction)
@@ -83,7 +87,8 @@ struct SaveCategory {
     /// Returns a category with its rates in order, if it may stand among its owner's other categories.
     static func checked(_ category: MealCategory, among all: [MealCategory]) throws -> MealCategory {
         var category = category
-        category.rates.sort { $0.from < $1.from }
+        category.rates = category.rates.sorted { $0.from < $1.from }
+            .map { MealRate(from: $0.from, amount: $0.amount, terms: $0.terms ?? category.standing) }
         guard let first = category.rates.first else { throw Refused.noRate }
         guard category.validUntil.map({ $0 >= first.from }) != false else { throw Refused.endsBeforeItBegins }
         guard !all.contains(where: { $0.id != category.id && $0.title.foldedLine == category.title.foldedLine }) else {

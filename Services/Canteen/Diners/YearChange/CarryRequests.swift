@@ -29,11 +29,12 @@ struct CarryRequests {
         let byGrade = try MealCategory.all(of: school, in: tx).filter { $0.kind == .grade }
         guard !byGrade.isEmpty else { return }
         // The old year's category may have ended with it, and the new one's rate may begin only in September.
-        let former = byGrade.filter { ($0.validUntil ?? day) > day - 183 }
-        let coming = byGrade.filter { ($0.validUntil ?? first) >= first }
-        func free(_ categories: [MealCategory], in schoolClass: UUID?) -> Set<MealKind> {
+        let days: NewYearDays = NewYearDays(from: day)
+        let former: [MealTerms] = byGrade.filter { ($0.validUntil ?? day) > day - 183 }.map { $0.terms(on: min(days.spring, day - 1)) }
+        let coming: [MealTerms] = byGrade.filter { ($0.validUntil ?? first) >= first }.map { $0.terms(on: max(first, days.lessons)) }
+        func free(_ terms: [MealTerms], in schoolClass: UUID?) -> Set<MealKind> {
             guard let grade = schoolClass.flatMap({ grades[$0] }) else { return [] }
-            return Set(categories.filter { $0.grades.contains(grade) }.flatMap(\.meals))
+            return Set(terms.filter { $0.grades.contains(grade) }.flatMap(\.mealKinds))
         }
         func words(_ query: SQL) throws -> Set<Word> {
             try Set(

@@ -18,6 +18,11 @@ enum EntitledAtMeals {
             """
     }
 
+    /// Returns a subquery of the row of `dated_rate` that holds for a category on a day; it is empty before the first rate.
+    static func rate(of category: SQL, on day: SQL) -> SQL {
+        "(select * from dated_rate r where r.category_id = \(category) and r.from_on <= \(day) order by r.from_on desc limit 1)"
+    }
+
     /// Returns a query with the columns of `entitled`, whose rows each hold on one day.
     ///
     /// It applies the view's rules to the places that pupils finish, which the view cannot read.
@@ -30,10 +35,10 @@ enum EntitledAtMeals {
         from \(places) b
         cross join lateral (select grade from stay_with_grade where class_id = b.class_id limit 1) home
         cross join lateral (
-            select c.id, c.kind, c.title, c.meals from meal_category c
-            where c.school_id = b.school_id and not c.ended and home.grade between c.grade_from and c.grade_to
-                and coalesce(c.valid_until >= b.day, true)
-                and coalesce((select min(r.from_on) from meal_rate r where r.category_id = c.id) <= b.day, true) offset 0
+            select c.id, c.kind, c.title, rate.meals from meal_category c
+            cross join lateral \(rate(of: "c.id", on: "b.day")) rate
+            where c.school_id = b.school_id and not c.ended and home.grade between rate.grade_from and rate.grade_to
+                and coalesce(c.valid_until >= b.day, true) offset 0
         ) category
         cross join lateral (
             select null::uuid as id where category.kind = 'grade'

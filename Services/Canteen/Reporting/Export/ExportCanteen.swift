@@ -71,15 +71,18 @@ struct ExportCanteen {
             .spreadsheet,
             columns: [
                 "Категория", "Основание", "С класса", "По класс", "Приёмы пищи", "Бюджет", "Последний день", "Детей сегодня", "Ставка с",
-                "Ставка",
+                "Ставка", "Доля федерального бюджета, %", "Доля регионального бюджета, %", "Доля муниципального бюджета, %",
             ])
         for one in try MealCategory.all(of: school, in: tx) {
-            let named: [String] = [
-                one.title, word(one.kind.rawValue), "\(one.grades.lowerBound)", "\(one.grades.upperBound)",
-                one.meals.map { word($0.rawValue) }.joined(separator: ", "), word(one.budget.rawValue), one.validUntil?.iso ?? "",
-                "\(counts[one.id] ?? 0)",
-            ]
-            for rate in one.rates { table.add(named + [rate.from.iso, cell(rate.amount)]) }
+            for rate in one.rates {
+                let terms: MealTerms = one.terms(on: rate.from)
+                let named: [String] = [
+                    one.title, word(one.kind.rawValue), "\(terms.gradeFrom)", "\(terms.gradeTo)",
+                    terms.meals.map { word($0) }.joined(separator: ", "), word(terms.budget.rawValue), one.validUntil?.iso ?? "",
+                    "\(counts[one.id] ?? 0)", rate.from.iso, cell(rate.amount),
+                ]
+                table.add(named + (terms.percentages?.all.map(BudgetPercentages.text) ?? ["", "", ""]))
+            }
         }
         return table
     }

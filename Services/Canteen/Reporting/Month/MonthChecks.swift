@@ -40,28 +40,28 @@ struct MonthChecks: Sendable {
         var amount: Money = .zero
     }
 
-    /// The period in which a pupil has a category while in one class, with the category's rates.
+    /// The period in which a pupil has a category while in one class.
     private struct Holding: Sendable {
         let person: UUID
         /// Nil for one day on which the accountant has decided that the budget pays for a certain grade.
         let classID: UUID?
-        let category: UUID
+        let category: MealCategory
+        let grade: Int
         let from: Day
         let until: Day
-        let meals: [String]
-        let isByGrade: Bool
         /// Whether the category and the document still hold on the day after `until`.
         let outlastsStay: Bool
         /// Whether it is for one day, which the pupil began in the class before an order moved him.
         let isOfBegunDay: Bool
-        let rates: [(from: Day, amount: Money)]
 
-        /// The rate that the pupil keeps on the day on which he moved or left, as in `Coverage.ofLeaver`.
-        func rate(leavingOn day: Day) -> Money? {
-            outlastsStay && until == day - 1 ? rates.last { $0.from <= day }?.amount : nil
+        /// What the pupil keeps on the day on which he moved or left, as in `Coverage.ofLeaver`.
+        func offer(leavingOn day: Day) -> BudgetDay.Category? { outlastsStay && until == day - 1 ? ofGrade(on: day) : nil }
+
+        func offer(on day: Day) -> BudgetDay.Category? { from <= day && day <= until ? ofGrade(on: day) : nil }
+
+        private func ofGrade(on day: Day) -> BudgetDay.Category? {
+            category.rates.category(category.id, isByGrade: category.kind == .grade, inGrade: grade, on: day)
         }
-
-        func rate(on day: Day) -> Money? { from <= day && day <= until ? rates.last { $0.from <= day }?.amount : nil }
     }
 
     typealias Period = (pupil: UUID, first: Day, last: Day)
@@ -101,10 +101,7 @@ struct MonthChecks: Sendable {
             let own: [Holding] = (ofPupils[day.person] ?? []).filter {
                 isDecided ? $0.classID == nil : $0.classID != nil && $0.isOfBegunDay == isBegun
             }
-            let held = own.compactMap { one in
-                (isHere || isBegun || isDecided ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
-                    .map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }
-            }
+            let held = own.compactMap { isHere || isBegun || isDecided ? $0.offer(on: day.day) : $0.offer(leavingOn: day.day) }
             let differences = sales.differences(of: day, held)
             if differences.total > .zero {
                 found.append(Finding(kind: .unclaimed, subject: .pupil(day.person), day: day.day, amount: differences.total))
@@ -118,7 +115,7 @@ struct MonthChecks: Sendable {
         for case (let schoolClass?, let held) in Dictionary(grouping: holdings, by: \.classID) {
             let missed = calendar.served.subtracting(charged[schoolClass] ?? []).filter { day in
                 day < today && !calendar.isDayOff(day, for: schoolClass) && calendar.home(on: day, of: schoolClass) == nil
-                    && held.contains { $0.rate(on: day) != nil }
+                    && held.contains { $0.offer(on: day) != nil }
             }
             found += missed.map { Finding(kind: .unconfirmed, subject: .schoolClass(schoolClass), day: $0) }
         }
@@ -158,43 +155,39 @@ struct MonthChecks: Sendable {
     }
 
     private static func holdings(at school: UUID, in month: Month, _ transaction: borrowing Transaction) throws -> [Holding] {
-        try transaction.records(
+        let categories: [MealCategory] = try MealCategory.all(of: school, in: transaction)
+        return try transaction.records(
             """
-            with category as materialized (
-                select c.id, c.meals, c.kind, c.valid_until,
-                    array(select from_on from meal_rate where category_id = c.id order by from_on) as rate_days,
-                    array(select amount_kopecks from meal_rate where category_id = c.id order by from_on) as rates
-                from meal_category c where c.school_id = \(school) and c.kind <> 'home'
-            ), held as materialized (
-                select person_id, class_id, category_id, entitlement_id, from_on, until_on, false as is_of_begun_day from entitled
+            with held as materialized (
+                select person_id, class_id, grade, category_id, entitlement_id, from_on, until_on, false as is_of_begun_day from entitled
                 where school_id = \(school) and kind <> 'home' and from_on <= \(month.last)
                     and until_on >= \(month.first - 1)
                 union all
-                select person_id, class_id, category_id, entitlement_id, from_on, until_on, true
+                select person_id, class_id, grade, category_id, entitlement_id, from_on, until_on, true
                 from (\(EntitledAtMeals.of(DiningPlace.finishing(at: school, on: Array(month.first...month.last))))) begun
+                where kind <> 'home'
                 union all
-                select d.person_id, null, c.id, null, d.day, d.day, false from \(decidedDays(at: school, in: month)) d
+                select d.person_id, null, d.grade, c.id, null, d.day, d.day, false from \(decidedDays(at: school, in: month)) d
                 join meal_category c on c.school_id = \(school) and c.kind <> 'home' and not c.ended
-                    and d.grade between c.grade_from and c.grade_to and d.day <= coalesce(c.valid_until, d.day)
+                    and d.grade is not null and d.day <= coalesce(c.valid_until, d.day)
                 where c.kind = 'grade' or exists (
                     select from meal_entitlement e
                     where e.person_id = d.person_id and e.category_id = c.id and not e.ended
                         and d.day between e.valid_from and coalesce(e.valid_until, d.day) offset 0)
             )
-            select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates,
-                c.kind = 'grade' as is_by_grade, e.is_of_begun_day,
-                coalesce(least(c.valid_until, (select valid_until from meal_entitlement where id = e.entitlement_id))
-                    > e.until_on, true) as outlasts_stay
-            from held e join category c on c.id = e.category_id
+            select e.person_id, e.class_id, e.grade, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on,
+                e.is_of_begun_day, (select valid_until from meal_entitlement where id = e.entitlement_id) as document_until
+            from held e
             """
-        ) { row in
-            try Holding(
-                person: row["person_id"], classID: row["class_id"], category: row["category_id"], from: row["from_on"],
-                until: row["until_on"],
-                meals: row["meals"], isByGrade: row["is_by_grade"], outlastsStay: row["outlasts_stay"],
-                isOfBegunDay: row["is_of_begun_day"],
-                rates: zip(row["rate_days", as: [Day].self], row["rates", as: [Money].self]).map { ($0, $1) })
-        }
+        ) { row -> Holding? in
+            let id: UUID = try row["category_id"]
+            guard let category = categories.first(where: { $0.id == id }) else { return nil }
+            let until: Day = try row["until_on"]
+            let ends: [Day?] = try [category.validUntil, row["document_until", as: Day?.self]]
+            return try Holding(
+                person: row["person_id"], classID: row["class_id"], category: category, grade: row["grade"], from: row["from_on"],
+                until: until, outlastsStay: ends.allSatisfy { $0.map { $0 > until } ?? true }, isOfBegunDay: row["is_of_begun_day"])
+        }.compactMap(\.self)
     }
 
     private static func unsettled(at school: UUID, in month: Month, _ transaction: borrowing Transaction) throws -> [Finding] {

@@ -61,10 +61,11 @@ struct PupilAtMeals: Page {
         guard let grade = child.className?.grade else { return }
         let today: Day = visit.today
         let documents: [MealEntitlement] = try MealEntitlement.all(of: child.id, at: child.schoolID, in: tx)
-        for category in try MealCategory.all(of: child.schoolID, in: tx) where category.grades.contains(grade) {
+        for category in try MealCategory.all(of: child.schoolID, in: tx) where category.isFor(grade: grade, since: today) {
             let own: MealEntitlement? = documents.first { $0.categoryID == category.id && $0.validFrom <= today && today <= $0.lastDay }
             if category.kind == .grade || own != nil {
-                if category.rate(on: today) != nil { held.append(Category(name: category.title, address: own?.address)) }
+                let isHeld: Bool = category.rate(on: today) != nil && category.terms(on: today).grades.contains(grade)
+                if isHeld { held.append(Category(name: category.title, address: own?.address)) }
             } else if today <= category.validUntil ?? today {
                 let form: String = Routes.address(
                     "/canteen/schools/{school}/categories/{category}", child.schoolID, category.id, query: ["pupil": child.id],

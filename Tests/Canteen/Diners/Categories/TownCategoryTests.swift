@@ -131,7 +131,8 @@ import Testing
             let page: Browser.Seen = try await accountant.get(own.address)
             PagesTests.isWhole(page)
             #expect(page.body.contains(made.id))
-            for _ in 1...2 { try await expectEqual(accountant.post(own.address + "/link", ["town-category": made.id]).status, .seeOther) }
+            let link: [String: String] = ["town-category": made.id, "link-from": (today - 100).iso]
+            for _ in 1...2 { try await expectEqual(accountant.post(own.address + "/link", link).status, .seeOther) }
             let standing: String = try await officer.get(made.address).body
             expect(standing.contains("с документами детей: Школа") && standing.contains("как новую категорию: Лицей."))
             try await expectEqual(categories(canteen.school).map(\.id), [own.id])
@@ -145,6 +146,54 @@ import Testing
             try await expectEqual(officer.post(made.address + "/deletion").status, .seeOther)
             try await expectEqual(roubles(canteen.school), [[82, 85]])
             try await expectEqual(roubles(lyceum), [])
+        }
+    }
+
+    /// Returns the meals and the budget with which a sale to Masha would be covered on each of some days.
+    private func covers(on days: [Day]) async throws -> [String] {
+        try await canteen.database.read { tx in
+            try days.map { day in
+                let held: [Coverage.Category] = try Coverage.of(canteen.masha, at: canteen.school, on: day, in: tx)?.categories ?? []
+                return held.flatMap { $0.meals.map(\.rawValue) + [$0.budget?.rawValue ?? ""] }.joined(separator: " ")
+            }
+        }
+    }
+
+    @Test("SM-2, CT-5: grades, meals and budget change from today, or from the form's day", arguments: [false, true])
+    func datedTerms(isOfTown: Bool) async throws {
+        try await story { _, officer, accountant in
+            let user: Browser = isOfTown ? officer : accountant
+            var sent: [String: String] = form("Обеды", kind: "grade").merging(["grade-to": "11"]) { $1 }
+            let address: String = try #require(try await user.post(isOfTown ? list : ownList, sent).location)
+            let days: [Day] = [today - 5, today - 1, today, today + 5]
+            sent.merge(["meal": "breakfast", "budget": "regional"]) { $1 }
+            for _ in 1...2 { try await expectEqual(user.post(address, sent).status, .seeOther) }
+            try await expectEqual(covers(on: days), ["lunch municipal", "lunch municipal", "breakfast regional", "breakfast regional"])
+            _ = try await user.post(address, sent.merging(["grade-from": "11", "terms-from": (today + 5).iso]) { $1 })
+            _ = try await user.post(address, sent.merging(["terms-from": (today - 1).iso]) { $1 })
+            try await expectEqual(covers(on: days), ["lunch municipal", "breakfast regional", "breakfast regional", ""])
+            _ = try await user.post(address + "/rates", ["rate": "90", "rate-from": (today - 5).iso])
+            try await expectEqual(roubles(canteen.school), [[85, 90, 90, 90]])
+
+            sent.merge(["percent-federal": "80,5 %", "percent-regional": "19"]) { $1 }
+            try await expect(user.post(address, sent).body.contains("99,50"))
+            _ = try await user.post(address, sent.merging(["percent-municipal": "0.5"]) { $1 })
+            let saved: MealCategory = try #require(try await categories(canteen.school).first)
+            expectEqual([today - 1, today].map { saved.terms(on: $0).percentages?.all }, [nil, [8_050, 1_900, 50]])
+            try await PagesTests.isWhole(user.get(address))
+        }
+    }
+
+    @Test("CT-5: a link changes no earlier day, and neither does a later change of the municipality") func datedLink() async throws {
+        try await story { _, officer, accountant in
+            let own: MealCategory = try await canteen.category("Питание", .grade, 1...11, [.breakfast], roubles: 82)
+            let before: [String] = try await covers(on: [today - 1])
+            let sent: [String: String] = form("Питание", kind: "grade").merging(["grade-to": "11"]) { $1 }
+            let made = try await make(sent, by: officer)
+            try await expectEqual(accountant.post(own.address + "/link", ["town-category": made.id]).status, .seeOther)
+            try await expectEqual(covers(on: [today - 1, today]), before + ["lunch municipal"])
+            _ = try await officer.post(made.address, sent.merging(["budget": "federal", "terms-from": (today - 8).iso]) { $1 })
+            try await expectEqual(covers(on: [today - 1, today]), before + ["lunch federal"])
         }
     }
 

@@ -221,8 +221,8 @@ import Web
             }
             func rename(to title: String) async throws {
                 let renamed: MealCategory = MealCategory(
-                    id: health.id, schoolID: health.schoolID, title: title, kind: health.kind, grades: health.grades, meals: health.meals,
-                    budget: health.budget, rates: health.rates)
+                    id: health.id, schoolID: health.schoolID, title: title, kind: health.kind, rates: health.rates,
+                    standing: health.standing)
                 try await canteen.database.transaction { try SaveCategory(category: renamed).run(in: $0, outbox: canteen.outbox) }
             }
             try await choose("5-11 классы", for: "Здоровье")

@@ -9,22 +9,42 @@ import Web
 /// A school's forms that take a municipality's category, link an existing category to it, or end the link (CT-5).
 struct FollowTown {
     static let town: Input<UUID> = Input.identifier("town-category")
+    static let from: Input<Day?> = Input.day(
+        "link-from", .tr("The municipality's terms hold here from"),
+        hint: .tr("Earlier days keep their terms. Meals that are charged already go to the accountant's recount.")
+    ).within(days: -800...800).optional
     let database: Database
     let outbox: Outbox
 
     /// Gives a school a new category that follows the municipality's. The caller holds the locks of both.
-    static func copy(_ town: TownCategory, to school: UUID, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
-        let copy: MealCategory = town.copy(for: school, at: now)
+    ///
+    /// - Parameter day: nil for all days on which the school belongs to the municipality.
+    /// - Returns: false if the category has ended before the school could follow it; nothing is stored then.
+    @discardableResult
+    static func copy(
+        _ town: TownCategory, to school: UUID, _ offer: TownOffer, from day: Day?, at now: Date, in tx: borrowing Transaction,
+        _ outbox: Outbox
+    ) throws -> Bool {
+        let blank: MealCategory = MealCategory(
+            id: .v7(at: now), schoolID: school, title: town.terms.title, kind: town.terms.kind, rates: [],
+            validUntil: town.terms.validUntil, standing: town.terms.standing)
+        let link: TownLink = TownLink(blank, to: town, from: day)
+        let copy: MealCategory = town.applied(to: blank, by: link, offer.placements)
+        guard let first = copy.rates.first?.from, first <= copy.validUntil ?? first else { return false }
         try SaveCategory(category: copy).run(in: tx, outbox: outbox)
-        try TownLink(categoryID: copy.id, townCategoryID: town.id, schoolID: school, ownRates: []).save(in: tx)
+        try link.save(in: tx)
+        return true
     }
 
     func take(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
-        let id: UUID = try await visit.formReader().read(Self.town)
+        let (id, from) = try await visit.formReader().read(Self.town, Self.from)
         try await change(school, visit) { offer, tx in
             guard let town = offer.categories.first(where: { $0.id == id }) else { throw Problem.notFound }
-            if offer.link(to: id) == nil { try Self.copy(town, to: school, at: visit.now, in: tx, outbox) }
+            guard offer.link(to: id) == nil else { return }
+            guard try Self.copy(town, to: school, offer, from: from ?? visit.today, at: visit.now, in: tx, outbox) else {
+                throw FieldErrors(Self.from, visit.tr("The municipality's category ends before this day."))
+            }
         }
         return .seeOther(Routes.address("/canteen/schools/{school}/categories", school))
     }
@@ -33,7 +53,7 @@ struct FollowTown {
     func link(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let category: UUID = try visit.uuid("category")
-        let id: UUID = try await visit.formReader().read(Self.town)
+        let (id, from) = try await visit.formReader().read(Self.town, Self.from)
         try await change(school, visit) { offer, tx in
             guard let own = try MealCategory.one(category, of: school, in: tx), let town = offer.categories.first(where: { $0.id == id })
             else { throw Problem.notFound }
@@ -42,13 +62,18 @@ struct FollowTown {
             guard offer.choices(for: own).contains(town) else {
                 throw FieldErrors(Self.town, visit.tr("This category cannot be linked to that category of the municipality."))
             }
+            let day: Day = from ?? visit.today
+            guard town.accepts(own, from: day) else {
+                throw FieldErrors(Self.from, visit.tr("One of the two categories ends before this day. Choose an earlier one."))
+            }
             if let former, var copy = try MealCategory.one(former.categoryID, of: school, in: tx) {
                 copy.isDeleted = true
                 try SaveCategory(category: copy).run(in: tx, outbox: outbox)
                 try TownLink.remove(of: copy.id, in: tx)
             }
-            try SaveCategory(category: town.applied(to: own, ownRates: own.rates), isBeingLinked: true).run(in: tx, outbox: outbox)
-            try TownLink(categoryID: own.id, townCategoryID: id, schoolID: school, ownRates: own.rates).save(in: tx)
+            let link: TownLink = TownLink(own, to: town, from: day)
+            try SaveCategory(category: town.applied(to: own, by: link, offer.placements), isBeingLinked: true).run(in: tx, outbox: outbox)
+            try link.save(in: tx)
         }
         return .seeOther(Routes.address("/canteen/schools/{school}/categories/{category}", school, category, query: ["saved": "1"]))
     }
@@ -74,6 +99,8 @@ struct FollowTown {
                 try work(TownOffer(to: school, in: tx), tx)
             } catch SaveCategory.Refused.titleTaken {
                 throw FieldErrors(Self.town, visit.tr("The school has another category of this title: link or rename that one."))
+            } catch SaveCategory.Refused.endsBeforeItBegins {
+                throw FieldErrors(Self.from, visit.tr("The municipality's category ends before this day."))
             } catch SaveCategory.Refused.isInUse {
                 throw FieldErrors(Self.town, visit.tr("The school already uses the municipality's category, so no other can replace it."))
             }

@@ -30,12 +30,13 @@ struct SaveTownCategory {
     }
 
     private func store(_ terms: MealCategory, in tx: borrowing Transaction) throws {
+        let standing: MealTerms = terms.terms(on: try Directory.zone(of: terms.schoolID, in: tx).day(of: now))
         try tx.execute(
             """
             insert into town_category as known
                 (id, municipality_id, title, kind, grade_from, grade_to, meals, budget, rates, valid_until, ended)
-            values (\(terms.id), \(terms.schoolID), \(terms.title), \(terms.kind.rawValue), \(terms.grades.lowerBound),
-                \(terms.grades.upperBound), \(terms.meals.map(\.rawValue)), \(terms.budget.rawValue), \(JSON(terms.rates)),
+            values (\(terms.id), \(terms.schoolID), \(terms.title), \(terms.kind.rawValue), \(standing.gradeFrom),
+                \(standing.gradeTo), \(standing.meals), \(standing.budget.rawValue), \(JSON(terms.rates)),
                 \(terms.validUntil), \(terms.isDeleted))
             on conflict (id) do update set title = excluded.title, grade_from = excluded.grade_from, grade_to = excluded.grade_to,
                 meals = excluded.meals, budget = excluded.budget, rates = excluded.rates, valid_until = excluded.valid_until,
@@ -49,7 +50,7 @@ struct SaveTownCategory {
             try MealCategory.lock(school, in: tx)
             let offer = try TownOffer(to: school, in: tx)
             let own: [MealCategory] = try MealCategory.all(of: school, in: tx).filter { !offer.isFollowed(by: $0.id) }
-            if !own.contains(where: town.resembles) { try FollowTown.copy(town, to: school, at: now, in: tx, outbox) }
+            if !own.contains(where: town.resembles) { try FollowTown.copy(town, to: school, offer, from: nil, at: now, in: tx, outbox) }
         }
     }
 
@@ -67,7 +68,7 @@ struct SaveTownCategory {
                 try TownLink.remove(of: own.id, in: tx)
                 own.isDeleted = link.isCopy
             } else {
-                own = town.applied(to: own, ownRates: link.ownRates)
+                own = town.applied(to: own, by: link, school.placements)
             }
             do {
                 try SaveCategory(category: own).run(in: tx, outbox: outbox)

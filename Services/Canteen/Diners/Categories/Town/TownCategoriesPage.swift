@@ -78,14 +78,14 @@ extension TownCategoriesPage {
         title = visit.tr("Benefits and rates")
         categories = read.categories.map { town in
             Row(
-                id: town.id, title: town.terms.title, address: town.address, summary: town.terms.summary(visit),
+                id: town.id, title: town.terms.title, address: town.address, summary: town.terms.summary(on: read.today, visit),
                 rate: town.terms.rateWords(on: read.today, visit), schools: read.reach(of: town, visit))
         }
         sheet = Routes.address("/canteen/municipalities/{municipality}/categories.xlsx", read.municipality.id)
         address = Routes.address("/canteen/municipalities/{municipality}/categories", read.municipality.id)
         token = .v7(at: visit.now)
         isFormOpen = form.typed != nil || categories.isEmpty
-        fields = CategoryFields(nil, form)
+        fields = CategoryFields(nil, on: read.today, form)
         kind = form.field(CategoryForm.inputs.kind, .document)
         rate = form.field(CategoryForm.rate.amount)
         rateFrom = form.field(CategoryForm.rate.from, read.today)
@@ -98,7 +98,8 @@ extension TownCategoriesPage {
             let last: TableCell = town.terms.validUntil.map { .day($0) } ?? .empty
             let lacking: TableCell = .text(read.lacking(town).joined(separator: ", "))
             return town.terms.rates.map { rate in
-                TableRow([.text(town.terms.title), .text(town.terms.summary(visit)), .day(rate.from), .money(rate.amount), last, lacking])
+                let summary: TableCell = .text(town.terms.summary(on: rate.from, visit))
+                return TableRow([.text(town.terms.title), summary, .day(rate.from), .money(rate.amount), last, lacking])
             }
         }
         let columns: [TableColumn] = [

@@ -9,7 +9,7 @@ import Web
 ///
 /// It pays for nothing by itself. Each school has a `MealCategory` of its own that follows it.
 struct TownCategory: Sendable, Equatable {
-    /// The title, grades, meals and rates; its `schoolID` is the municipality.
+    /// The title and the rates; its `schoolID` is the municipality.
     var terms: MealCategory
 
     var id: UUID { terms.id }
@@ -39,29 +39,49 @@ struct TownCategory: Sendable, Equatable {
         try Directory.teachingSchools(ofMunicipality: municipality, at: now, in: tx).filter { $0.has(module: "canteen") }
     }
 
-    /// Returns a school's category with these terms. The school's own rates hold before the municipality's first one.
-    func applied(to own: MealCategory, ownRates: [MealRate]) -> MealCategory {
-        let earlier: [MealRate] = ownRates.filter { rate in terms.rates.allSatisfy { rate.from < $0.from } }
-        return MealCategory(
-            id: own.id, schoolID: own.schoolID, title: terms.title, kind: own.kind, grades: terms.grades, meals: terms.meals,
-            budget: terms.budget, rates: earlier + terms.rates, validUntil: terms.validUntil, version: own.version)
+    /// Returns a school's category with these rates on the days on which it follows them. Other days keep the rates that they have.
+    ///
+    /// It follows from the link's first day, while the school belongs to the municipality. The rates that the school had when it linked
+    /// hold before the municipality's first one.
+    func applied(to own: MealCategory, by link: TownLink, _ placements: [SchoolPlacement]) -> MealCategory {
+        let earlier: [MealRate] = link.ownRates.map {
+            MealRate(from: $0.from, amount: $0.amount, terms: $0.terms ?? own.terms(on: $0.from))
+        }
+        let bounds: [Day?] = [link.from] + placements.flatMap { [$0.first, $0.last.map { $0 + 1 }] }
+        let days: Set<Day> = Set((own.rates + earlier + terms.rates).map(\.from) + bounds.compactMap(\.self))
+        var result: MealCategory = own
+        result.title = terms.title
+        if terms.validUntil.map({ placements.municipality(on: $0) == municipalityID }) != false { result.validUntil = terms.validUntil }
+        result.rates = days.sorted().reduce(into: []) { rates, day in
+            let isFollowed: Bool = link.from ?? day <= day && placements.municipality(on: day) == municipalityID
+            guard let rate = isFollowed ? terms.rates.rate(on: day) ?? earlier.rate(on: day) : own.rates.rate(on: day) else { return }
+            let isSame: Bool = rates.last?.amount == rate.amount && rates.last?.terms == rate.terms
+            if rate.from == day || !isSame { rates.append(MealRate(from: day, amount: rate.amount, terms: rate.terms)) }
+        }
+        return result
     }
 
-    /// Returns a new category of a school with these terms.
-    func copy(for school: UUID, at now: Date) -> MealCategory {
-        MealCategory(
-            id: .v7(at: now), schoolID: school, title: terms.title, kind: terms.kind, grades: terms.grades, meals: terms.meals,
-            budget: terms.budget, rates: terms.rates, validUntil: terms.validUntil)
+    /// Whether a school's category may follow this one from a day: it is of the same kind, and linking would neither bridge days without
+    /// a rate nor end it before that day.
+    ///
+    /// - Parameter day: nil for any day.
+    func accepts(_ own: MealCategory, from day: Day? = nil) -> Bool {
+        guard own.kind == terms.kind, !ends(own, moreThanDaysBefore: 1) else { return false }
+        guard let day else { return true }
+        return day - 1 <= own.validUntil ?? day && day <= terms.validUntil ?? day
     }
-
-    /// Whether a school's category may follow this one: it is of the same kind, and linking would not bridge days without a rate.
-    func accepts(_ own: MealCategory) -> Bool { own.kind == terms.kind && !ends(own, moreThanDaysBefore: 1) }
 
     /// Whether a school's own category may be this very benefit. A copy beside it could give a child two rates for one day.
     func resembles(_ own: MealCategory) -> Bool {
         if own.title.foldedLine == terms.title.foldedLine { return true }
-        guard own.kind == .grade, terms.kind == .grade, !ends(own, moreThanDaysBefore: 0) else { return false }
-        return own.grades.overlaps(terms.grades) && own.meals.contains(where: terms.meals.contains)
+        guard own.kind == .grade, terms.kind == .grade, !ends(own, moreThanDaysBefore: 0), let first = terms.rates.first?.from else {
+            return false
+        }
+        return (own.rates + terms.rates).map(\.from).filter { $0 >= first }.contains { day in
+            let theirs: MealTerms = own.terms(on: day)
+            let ours: MealTerms = terms.terms(on: day)
+            return theirs.grades.overlaps(ours.grades) && theirs.meals.contains(where: ours.meals.contains)
+        }
     }
 
     private func ends(_ own: MealCategory, moreThanDaysBefore days: Int) -> Bool {
@@ -77,6 +97,8 @@ struct TownLink: Sendable, Equatable {
     let schoolID: UUID
     /// The rates that the school had when it linked its category; empty for a copy.
     let ownRates: [MealRate]
+    /// The first day on which the school follows; nil if it follows from the municipality's first rate.
+    var from: Day?
 
     var isCopy: Bool { ownRates.isEmpty }
 
@@ -86,13 +108,13 @@ struct TownLink: Sendable, Equatable {
         let place: SQL = if let school { "school_id = \(school)" } else { "true" }
         return try tx.records(
             """
-            select category_id, town_category_id, school_id, own_rates from town_category_link
+            select category_id, town_category_id, school_id, own_rates, from_on from town_category_link
             where town_category_id = any(\(categories)) and \(place) order by school_id, category_id
             """
         ) { row in
             try TownLink(
                 categoryID: row["category_id"], townCategoryID: row["town_category_id"], schoolID: row["school_id"],
-                ownRates: row["own_rates", as: JSON<[MealRate]>.self].value)
+                ownRates: row["own_rates", as: JSON<[MealRate]>.self].value, from: row["from_on"])
         }
     }
 
@@ -100,8 +122,8 @@ struct TownLink: Sendable, Equatable {
         try Self.remove(of: categoryID, in: tx)
         try tx.execute(
             """
-            insert into town_category_link (category_id, town_category_id, school_id, own_rates)
-            values (\(categoryID), \(townCategoryID), \(schoolID), \(JSON(ownRates)))
+            insert into town_category_link (category_id, town_category_id, school_id, own_rates, from_on)
+            values (\(categoryID), \(townCategoryID), \(schoolID), \(JSON(ownRates)), \(from))
             """)
     }
 
@@ -110,13 +132,23 @@ struct TownLink: Sendable, Equatable {
     }
 }
 
+extension TownLink {
+    /// Links a category as it is now; one without rates becomes a copy.
+    init(_ own: MealCategory, to town: TownCategory, from day: Day?) {
+        self.init(categoryID: own.id, townCategoryID: town.id, schoolID: own.schoolID, ownRates: own.rates, from: day)
+    }
+}
+
 /// The categories of a school's municipality, and which of them the school follows. Both are empty outside a municipality.
 struct TownOffer: Sendable {
     let categories: [TownCategory]
     let links: [TownLink]
+    let placements: [SchoolPlacement]
 
     init(to school: UUID, in tx: borrowing Transaction) throws {
-        if let municipality = try Directory.school(school, in: tx)?.municipalityID {
+        let record: SchoolRecord? = try Directory.school(school, in: tx)
+        placements = record?.placements ?? []
+        if let municipality = record?.municipalityID {
             categories = try TownCategory.all(of: municipality, in: tx)
         } else {
             categories = []

@@ -44,9 +44,9 @@ struct TownCategoryForm {
         try await database.transaction { tx in
             try TownCategory.lock(municipality, in: tx)
             guard var town = try TownCategory.one(id, of: municipality, in: tx) else { throw Problem.notFound }
-            let rates: [MealRate] = town.terms.rates
+            let begins: Day? = town.terms.rates.first?.from
             try edit(&town.terms)
-            try save(town, ratesChanged: town.terms.rates != rates, visit, in: tx)
+            try save(town, ratesChanged: town.terms.rates.first?.from != begins, visit, in: tx)
         }
         return .seeOther(
             Routes.address("/canteen/municipalities/{municipality}/categories/{category}", municipality, id, query: ["saved": "1"]))

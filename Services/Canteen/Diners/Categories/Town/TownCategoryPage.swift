@@ -37,6 +37,7 @@ struct TownCategoryPage: Page {
     let address: String
     let isCategoryOpen: Bool
     let fields: CategoryFields
+    let termsFrom: Field
     let lastDay: Field
     let deletion: String
 }
@@ -53,7 +54,7 @@ extension TownCategoryPage {
         id = asked
         address = town.address
         back = Routes.address("/canteen/municipalities/{municipality}/categories", municipality)
-        summary = terms.summary(visit)
+        summary = terms.summary(on: read.today, visit)
         rateToday = terms.rateWords(on: read.today, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         schools = read.reach(of: town, visit)
@@ -63,7 +64,7 @@ extension TownCategoryPage {
         linked = linkers.isEmpty ? nil : visit.tr("Linked a category of their own, with its children's documents: %@.", linkers)
         copied = copiers.isEmpty ? nil : visit.tr("Have it as a new category: %@.", copiers)
         rates = terms.rates.reversed().map {
-            Rate(from: $0.from, words: $0.words(on: read.today, visit), isRemovable: terms.rates.count > 1)
+            Rate(from: $0.from, words: terms.words(of: $0, on: read.today, visit), isRemovable: terms.rates.count > 1)
         }
         ratesAddress = Routes.address("/canteen/municipalities/{municipality}/categories/{category}/rates", municipality, asked)
         rate = sent.ifSent(refused == .rate).field(CategoryForm.rate.amount)
@@ -72,7 +73,8 @@ extension TownCategoryPage {
         isCategoryOpen = refused == .category || refused == .deletion
         let own: FormRenderer =
             refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : sent.ifSent(refused == .category)
-        fields = CategoryFields(terms, own)
+        fields = CategoryFields(terms, on: read.today, own)
+        termsFrom = own.field(CategoryForm.inputs.termsFrom, read.today)
         lastDay = own.field(CategoryForm.inputs.until, terms.validUntil)
         deletion = Routes.address("/canteen/municipalities/{municipality}/categories/{category}/deletion", municipality, asked)
     }

@@ -51,13 +51,19 @@ struct TownCategoryRoutes {
     private func addOfSchool(to book: inout RouteBook) {
         let database: Database = database
         let follow = FollowTown(database: database, outbox: outbox)
+        let following: any Inputs = FollowTown.town.and(FollowTown.from)
         let school = RouteSubject.school(parameter: "school")
         book.form(
-            "/canteen/schools/{school}/town-categories", .keepMealCategories, about: school, inputs: FollowTown.town,
+            "/canteen/schools/{school}/town-categories", .keepMealCategories, about: school, inputs: following,
             again: { try await CategoriesPage(for: $0, school: $0.uuid("school"), database, errors: $1) }
         ) { try await follow.take($0) }
+        let offers: OfferedDocumentForm = OfferedDocumentForm(database: database, outbox: outbox)
         book.form(
-            "/canteen/schools/{school}/categories/{category}/link", .keepMealCategories, about: school, inputs: FollowTown.town,
+            "/canteen/schools/{school}/offered-documents", .giveMealCategories, about: school, inputs: OfferedDocumentForm.document,
+            again: { try await CategoriesPage(for: $0, school: $0.uuid("school"), database, errors: $1) }
+        ) { try await offers.confirm($0) }
+        book.form(
+            "/canteen/schools/{school}/categories/{category}/link", .keepMealCategories, about: school, inputs: following,
             again: { try await CategoryPage(for: $0, database, refused: .link, errors: $1) }
         ) { try await follow.link($0) }
         book.post("/canteen/schools/{school}/categories/{category}/link/end", .keepMealCategories, about: school) {

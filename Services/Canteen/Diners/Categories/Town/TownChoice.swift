@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// A municipality's category as a school's pages offer it, with the terms and rates that the school would then have.
+/// A municipality's category as a school's pages offer it, with the terms and rates that the school would have if it followed from today.
 struct TownChoice: Encodable, Sendable, Equatable {
     let id: UUID
     let title: String
@@ -13,12 +13,13 @@ struct TownChoice: Encodable, Sendable, Equatable {
     let end: String?
 
     /// - Parameter own: the school's category that would be linked; nil for a new one.
-    init(_ town: TownCategory, for own: MealCategory? = nil, on today: Day, _ visit: Visit) {
-        let result: MealCategory = own.map { town.applied(to: $0, ownRates: $0.rates) } ?? town.terms
+    init(_ town: TownCategory, for own: MealCategory? = nil, _ offer: TownOffer, on today: Day, _ visit: Visit) {
+        let result: MealCategory =
+            own.map { town.applied(to: $0, by: TownLink($0, to: town, from: today), offer.placements) } ?? town.terms
         id = town.id
         title = result.title
-        summary = result.summary(visit)
-        rates = result.rates.map { $0.words(on: today, visit) }
+        summary = result.summary(on: today, visit)
+        rates = result.rates.map { result.words(of: $0, on: today, visit) }
         end = result.validUntil.map { visit.tr("Last day of the category") + ": " + visit.format.date($0, thisYear: today.year) }
     }
 }
