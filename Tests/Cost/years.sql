@@ -100,7 +100,8 @@ select gen_random_uuid(), t.school_id, (t.month - c.number * interval '1 year'):
     replace(t.sums::text, extract(year from t.month) || '-', extract(year from t.month) - c.number || '-')::jsonb,
     t.until - c.number * interval '1 year', true, true
 from told_month t, earlier c;
-insert into closed_month (school_id, month, closed_at) select school_id, month, until from told_month where is_closed on conflict do nothing;
+insert into closed_month (school_id, month, closed_at, budgets) select school_id, month, until, '[]' from told_month where is_closed
+on conflict do nothing;
 reset search_path;
 
 -- The earlier years are closed, and nothing of them waits for the archive's round.

@@ -41,7 +41,7 @@ struct ContradictionGroupView: Encodable, Sendable {
     let id: String
     let title: String
     let summary: String
-    /// Compares each rate that now holds with what was paid; empty unless a category owes more or less than it has paid.
+    /// Compares each rate that now holds with what was paid, and names the sums that pass from one budget to another.
     let rateChanges: [String]
     let count: Int
     let countText: String
@@ -66,7 +66,7 @@ struct ContradictionGroupView: Encodable, Sendable {
         let offered: [MealChoice] = group.choices
         id = group.id
         title = Self.title(of: group, accounts: accounts, titles: titles, visit)
-        rateChanges = Self.rateChanges(of: group, rates: rates, visit)
+        rateChanges = Self.rateChanges(of: group, rates: rates, visit) + Self.budgetChanges(of: group, visit)
         let all: [ContradictionGroup.Row] = group.rows
         let decided: [ContradictedDay] = all.filter { ticked?.contains($0.id) ?? true }.flatMap(\.days)
         let holders: String = visit.trn(Set(group.days.map(\.accountID)).count, "%d account", "%d accounts")
@@ -143,6 +143,20 @@ struct ContradictionGroupView: Encodable, Sendable {
             return visit.tr(
                 "From %@ the rate is %@ a day, but the category has paid up to %@ a day.", visit.date(rate.from),
                 visit.money(rate.amount), visit.money(most))
+        }
+    }
+
+    private static func budgetChanges(of group: ContradictionGroup, _ visit: Visit) -> [String] {
+        guard case .benefit = group.cause else { return [] }
+        let claims: [StandingCharge.Claim] = group.days.flatMap { $0.outcomes.values.joined() }.flatMap(\.claims)
+        let changes: [(budget: MealBudget, amount: Money)] = MealBudget.allCases
+            .map { budget in (budget, claims.filter { $0.budget == budget }.map(\.part).amount) }.filter { $0.amount != .zero }
+        guard changes.count > 1 else { return [] }
+        return changes.map { budget, amount in
+            let name: String = visit.words(ofBudget: budget)
+            return amount > .zero
+                ? visit.tr("The %@ budget will owe %@ more.", name, visit.money(amount))
+                : visit.tr("The %@ budget will owe %@ less. What it has paid of that becomes its overpayment.", name, visit.money(-amount))
         }
     }
 

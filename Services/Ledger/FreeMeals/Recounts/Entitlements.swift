@@ -6,17 +6,8 @@ import Postgres
 
 /// A category of free meals as Ledger knows it now.
 struct KnownCategory: Sendable, Equatable {
-    /// All that decides what a category pays on a day.
-    struct Terms: Equatable {
-        let grades: [Int]
-        let category: BudgetDay.Category
-    }
-
     let id: UUID
-    let title: String
     let isByGrade: Bool
-    let grades: [Int]
-    let meals: [String]
     var rates: [MealRate]
     let validUntil: Day?
 
@@ -24,23 +15,25 @@ struct KnownCategory: Sendable, Equatable {
     static func all(of school: UUID, in transaction: borrowing Transaction) throws -> [KnownCategory] {
         try transaction.records(
             """
-            select id, title, kind = 'grade' as is_by_grade, grade_from, grade_to, meals, rates, valid_until
-            from meal_category where school_id = \(school) and not ended and kind <> 'home' order by id
+            select id, kind = 'grade' as is_by_grade, dated_rates(c) as rates, valid_until
+            from meal_category c where school_id = \(school) and not ended and kind <> 'home' order by id
             """
         ) { row in
-            let lowest: Int = try row["grade_from"]
-            let highest: Int = try row["grade_to"]
-            return try KnownCategory(
-                id: row["id"], title: row["title"], isByGrade: row["is_by_grade"],
-                grades: (0...12).filter { lowest <= $0 && $0 <= highest }, meals: row["meals"],
-                rates: row["rates", as: JSON<[MealRate]>.self].value, validUntil: row["valid_until"])
+            try KnownCategory(
+                id: row["id"], isByGrade: row["is_by_grade"], rates: row["rates", as: JSON<[MealRate]>.self].value,
+                validUntil: row["valid_until"])
         }
     }
 
-    /// Nil on a day on which it does not hold.
-    func terms(on day: Day) -> Terms? {
-        guard day <= (validUntil ?? day), let rate = rates.amount(on: day) else { return nil }
-        return Terms(grades: grades, category: BudgetDay.Category(id: id, meals: meals, rate: rate, isByGrade: isByGrade))
+    /// Returns what it offers a pupil of a grade on a day; nil if it does not hold for him then.
+    func offer(inGrade grade: Int, on day: Day) -> BudgetDay.Category? {
+        day <= validUntil ?? day ? rates.category(id, isByGrade: isByGrade, inGrade: grade, on: day) : nil
+    }
+
+    /// Returns all that decides what it pays on a day: its offer to each grade.
+    func offers(on day: Day) -> [BudgetDay.Category?] {
+        let all: [BudgetDay.Category?] = (0...12).map { offer(inGrade: $0, on: day) }
+        return all.contains { $0 != nil } ? all : []
     }
 }
 
@@ -138,10 +131,10 @@ struct Entitlements: Sendable {
         categories[index].rates.removeAll { $0.from == first }
     }
 
-    /// Counts with a new rate, for a preview.
-    mutating func assume(_ rate: MealRate, of category: UUID) {
+    /// Counts with a new daily sum from a day on, for a preview.
+    mutating func assume(_ amount: Money, from first: Day, of category: UUID) {
         guard let index = categories.firstIndex(where: { $0.id == category }) else { return }
-        categories[index].rates = (categories[index].rates.filter { $0.from != rate.from } + [rate]).sorted { $0.from < $1.from }
+        categories[index].rates.setAmount(amount, from: first)
     }
 
     func categories(of child: UUID, on day: Day) -> [BudgetDay.Category] {
@@ -152,7 +145,6 @@ struct Entitlements: Sendable {
     func categories(of child: UUID, on day: Day, inGrade grade: Int?) -> [BudgetDay.Category] {
         guard let grade else { return [] }
         let held: [UUID] = (documents[child] ?? []).filter { $0.from <= day && day <= ($0.until ?? day) }.map(\.category)
-        return categories.filter { $0.isByGrade || held.contains($0.id) }.compactMap { $0.terms(on: day) }
-            .filter { $0.grades.contains(grade) }.map(\.category)
+        return categories.filter { $0.isByGrade || held.contains($0.id) }.compactMap { $0.offer(inGrade: grade, on: day) }
     }
 }

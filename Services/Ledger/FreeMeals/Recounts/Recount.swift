@@ -12,8 +12,8 @@ struct Recount: Sendable, Equatable {
         let cause: RecountCause
         /// Of the child on the meal's day.
         let grade: Int?
-        /// What the categories pay in addition; below zero what they get back.
-        let parts: [BudgetPart]
+        /// What the categories pay in addition from each budget; below zero what they get back.
+        let claims: [StandingCharge.Claim]
         /// How many corrections the charge has had.
         var earlier = 0
         /// What the family gets back; below zero what it is charged.
@@ -21,12 +21,18 @@ struct Recount: Sendable, Equatable {
         /// The same of each subsidy.
         var subsidies: [UUID: Money] = [:]
 
+        /// The change of each category's part, whichever budgets pay it.
+        var parts: [BudgetPart] {
+            Dictionary(grouping: claims.map(\.part), by: \.key).sorted { $0.key < $1.key }
+                .map { BudgetPart(categoryID: $1[0].categoryID, meal: $1[0].meal, amount: $1.amount) }.filter { $0.amount != .zero }
+        }
+
         /// Of its correction. A charge's next correction has one id, whoever posts it.
         var id: UUID { .derived(from: charge.id, "correction \(earlier)") }
 
         /// All that the accountant agrees to.
         var fingerprint: String {
-            let parts: [String] = parts.map { "\($0.categoryID.text) \($0.meal) \($0.amount.kopecks)" }
+            let parts: [String] = claims.map { "\($0.part.key) \($0.budget.rawValue) \($0.part.amount.kopecks)" }
             return "\(id.text) \(family.kopecks) \(parts.joined(separator: " "))"
         }
     }
@@ -122,7 +128,7 @@ struct Recount: Sendable, Equatable {
         }
     }
 
-    /// Compares one child's day. While each category has paid what it owes, it does not matter in which sale.
+    /// Compares one child's day. While each category has paid what it owes from the right budget, it does not matter in which sale.
     static func differences(
         in charges: [StandingCharge], _ categories: [BudgetDay.Category], grade: Int?
     ) -> [Difference] {
@@ -130,19 +136,30 @@ struct Recount: Sendable, Equatable {
         let paid: [UUID: Money] = Dictionary(
             charges.flatMap(\.parts).map { ($0.categoryID, $0.amount) }, uniquingKeysWith: +)
         let isDescribed: Bool = charges.allSatisfy { $0.parts.isEmpty || !$0.sale.portions.isEmpty }
-        guard owed.totals != paid, isDescribed else { return [] }
+        let isPaid: Bool = owed.totals == paid
+        func named(_ part: BudgetPart) -> MealBudget? { categories.first { $0.id == part.categoryID }?.budget }
+        let isMisplaced: Bool = charges.contains { $0.claims.contains { $0.budget(under: named($0.part)) != $0.budget } }
+        guard isPaid ? isMisplaced : isDescribed else { return [] }
         let before: Money = paid.values.total
         let after: Money = owed.totals.values.total
         let cause: RecountCause =
             before == .zero
             ? .granted : after == .zero ? .withdrawn : after > before ? .raised : after < before ? .lowered : .reassigned
         return charges.compactMap { charge in
-            let all: [BudgetPart] = (owed.parts[charge.sale.id] ?? []) + charge.parts.map(\.negated)
-            let parts: [BudgetPart] = Dictionary(grouping: all) { "\($0.meal) \($0.categoryID.text)" }
+            let due: [StandingCharge.Claim] = (isPaid ? charge.parts : owed.parts[charge.sale.id] ?? []).map { part in
+                let standing: StandingCharge.Claim? = charge.claims.first { $0.part.key == part.key }
+                return StandingCharge.Claim(part: part, budget: standing?.budget(under: named(part)) ?? named(part) ?? .municipal)
+            }
+            let all: [StandingCharge.Claim] = due + charge.claims.map { StandingCharge.Claim(part: $0.part.negated, budget: $0.budget) }
+            let claims: [StandingCharge.Claim] = Dictionary(grouping: all) { "\($0.part.key) \($0.budget.rawValue)" }
                 .sorted { $0.key < $1.key }
-                .map { BudgetPart(categoryID: $1[0].categoryID, meal: $1[0].meal, amount: $1.amount) }
-                .filter { $0.amount != .zero }
-            return parts.isEmpty ? nil : Difference(charge: charge, cause: cause, grade: grade, parts: parts)
+                .map { _, same in
+                    let part: BudgetPart = same[0].part
+                    let sum: BudgetPart = BudgetPart(categoryID: part.categoryID, meal: part.meal, amount: same.map(\.part).amount)
+                    return StandingCharge.Claim(part: sum, budget: same[0].budget)
+                }
+                .filter { $0.part.amount != .zero }
+            return claims.isEmpty ? nil : Difference(charge: charge, cause: cause, grade: grade, claims: claims)
         }
     }
 

@@ -62,8 +62,8 @@ struct RecountMeals: Sendable {
             by: by
         ).post(legs, today: today, in: transaction, at: now)
         try charge.note(
-            difference.parts, by: difference.id, school: school, month: month.first, grade: difference.grade,
-            in: transaction)
+            difference.claims.map(\.part), budgets: difference.claims.map(\.budget), by: difference.id, school: school,
+            month: month.first, grade: difference.grade, in: transaction)
         return MealCorrection(
             correctionID: difference.id, chargeID: charge.id, saleID: charge.sale.id, day: charge.day, month: month.first,
             cause: difference.cause, family: difference.family, subsidies: difference.subsidies.values.total,

@@ -99,7 +99,7 @@ struct ServedDays: Sendable {
         let found: [Recount.Difference] = differences(inGrade: counted)
         guard let change = found.first?.cause else { return Verdict(differences: [], contradiction: nil, decided: holding) }
         let payer: MealChoice = change == .withdrawn || change == .lowered ? .family : .budget
-        let parts: [BudgetPart] = found.flatMap(\.parts).sorted { ($0.amount, $0.categoryID) < ($1.amount, $1.categoryID) }
+        let parts: [BudgetPart] = found.flatMap(\.claims).map(\.part).sorted { ($0.amount, $0.categoryID) < ($1.amount, $1.categoryID) }
         let category: UUID? = (payer == .family ? parts.first : parts.last)?.categoryID
         let contradiction: ContradictedDay? = category.map { listed(.benefit(change, category: $0), counted, [payer: found]) }
         return Verdict(differences: found, contradiction: contradiction, decided: holding)

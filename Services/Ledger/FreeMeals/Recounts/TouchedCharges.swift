@@ -151,7 +151,7 @@ struct TouchedCharges: Page {
             at: visit.uuid("school"), [.school(first...visit.today)], today: visit.today, in: tx)
         return try repriced(charges, visit, in: tx) { rights in
             guard let amount else { return rights.assumeRemoved(rateFrom: first, of: category) }
-            rights.assume(MealRate(from: first, amount: amount), of: category)
+            rights.assume(amount, from: first, of: category)
         }
     }
 

@@ -12,7 +12,7 @@ enum WhenRightsChange {
     static let hearing = Hearing(
         queue: "ledger.categories",
         [
-            .each(MealCategoryChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) }.needing(revision: 3),
+            .each(MealCategoryChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) }.needing(revision: 4),
             .each(MealEntitlementChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) }
                 .kept(in: "meal_entitlement"),
             KnownComingMeals.subscription,
@@ -25,7 +25,7 @@ enum WhenRightsChange {
         let after: [KnownCategory] = try KnownCategory.all(of: school, in: transaction)
         let today: Day = try today(at: school, now, in: transaction)
         let changed: Day? = (Recount.firstDay(today: today)...today).first { day in
-            before.compactMap { $0.terms(on: day) } != after.compactMap { $0.terms(on: day) }
+            before.flatMap { $0.offers(on: day) } != after.flatMap { $0.offers(on: day) }
         }
         if let changed { try note(.school(changed...today), at: school, today: today, in: transaction) }
     }

@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -18,6 +19,7 @@ struct BudgetLinesPage: Page {
         let month = MealMonthForms.month
         let category = Input.identifier("category")
         let grades = Input.choice("grades", of: BudgetReport.Grades.allCases)
+        let budget: Input<MealBudget> = Input.choice("budget", of: MealBudget.allCases)
         let corrections = Input.tick("corrections", value: "1")
         let page = FundingReports.page
     }
@@ -41,11 +43,13 @@ extension BudgetLinesPage {
         let month = visit.mealMonth
         let category = visit.query(Self.query.category)
         let grades = visit.query(Self.query.grades)
+        let budget: MealBudget? = visit.query(Self.query.budget)
         let isCorrection = visit.isAsked(Self.query.corrections)
         let (named, entries, numbers) = try await database.read { tx in
             let report = try BudgetReport(of: school, month: month, in: tx)
             let entries = (isCorrection ? report.corrections : report.own)
                 .filter { $0.category == (category ?? $0.category) && $0.grades == (grades ?? $0.grades) }
+                .filter { $0.budget == budget ?? $0.budget }
             let named = report.wording.categories.first { $0.id == category }
             guard category == nil || named != nil || !entries.isEmpty else { throw Problem.notFound }
             let numbers = try tx.rows(
@@ -55,7 +59,7 @@ extension BudgetLinesPage {
         let figures = BudgetReport.Figures(entries)
         title = category == nil ? visit.tr("All categories") : visit.title(of: named)
         let parts = [
-            visit.monthWithYear(month), grades.map { visit.tr("grades %@", $0.text) },
+            visit.monthWithYear(month), grades.map { visit.tr("grades %@", $0.text) }, budget.map(visit.words(ofBudget:)),
             isCorrection ? visit.tr("Corrections of closed months").lowercased() : nil,
         ]
         about = parts.compactMap(\.self).joined(separator: " · ")
@@ -66,7 +70,7 @@ extension BudgetLinesPage {
                 "/ledger/schools/{school}/meal-report/lines", school,
                 query: [
                     "month": month.iso, "category": category, "grades": grades?.rawValue, "corrections": isCorrection ? 1 : nil,
-                    "page": number,
+                    "budget": budget?.rawValue, "page": number,
                 ])
         }
         lines = page.rows.map { number, entries in

@@ -28,8 +28,7 @@ extension BudgetReport {
         func lines(_ entries: [Entry], hasMean: Bool) -> [TableRow] {
             rows(of: entries).map { row in
                 let named: [TableCell] = [
-                    .text(visit.title(of: row.named)), .text(row.named.map { visit.words(ofBudget: $0.budget) } ?? ""),
-                    .text(row.grades.text),
+                    .text(visit.title(of: row.named)), .text(visit.words(ofBudget: row.budget)), .text(row.grades.text),
                 ]
                 return TableRow(named + cells(row.figures, hasMean: hasMean))
             }
@@ -55,7 +54,8 @@ extension BudgetReport {
         ]
         var blocks: [Paper.Block] = closed == nil ? [.notice(visit.tr("The month is not closed: its figures may still change."))] : []
         blocks.append(.table(DataTable(name: visit.tr("Report"), columns: columns, rows: body)))
-        blocks += budgets.map { .fact(visit.tr("From the %@ budget, ₽", visit.words(ofBudget: $0.budget)), .money($0.amount)) }
+        blocks += shares.budgets.map { .fact(visit.tr("From the %@ budget, ₽", visit.words(ofBudget: $0)), .money(shares[$0])) }
+        if let division = visit.note(on: shares) { blocks.append(.notice(division)) }
         let signers = wording.signers
         let author = signers.telephone.isEmpty ? signers.author : visit.tr("%@, tel. %@", signers.author, signers.telephone)
         let signatures: [Paper.Signature] = [
@@ -84,6 +84,11 @@ extension Visit {
     }
 
     func title(of category: MonthWording.Category?) -> String { category?.title ?? tr("Category") }
+
+    /// Returns the sentence under sums by budget that percentages have divided; nil if they have not.
+    func note(on shares: BudgetShares) -> String? {
+        shares.isDivided ? tr("The sums by budget follow the percentages of the rates. Acts and debts keep the paying budget.") : nil
+    }
 
     func words(ofBudget budget: MealBudget) -> String {
         switch budget {

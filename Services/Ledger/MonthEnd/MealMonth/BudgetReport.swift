@@ -13,10 +13,11 @@ struct BudgetReport: Sendable, Equatable {
         var text: String { rawValue.replacing("-", with: "–") }
     }
 
-    /// What a category paid for one child and day in this month.
+    /// What a category paid from one budget for one child and day in this month.
     struct Entry: Sendable, Equatable {
         let account: UUID
         let category: UUID
+        let budget: MealBudget
         let day: Day
         let grades: Grades
         let amount: Money
@@ -45,10 +46,13 @@ struct BudgetReport: Sendable, Equatable {
 
     struct Row: Sendable, Equatable {
         let category: UUID
-        /// The category's title and budget; nil until the event of a new category has arrived.
+        /// The category's title; nil until the event of a new category has arrived.
         let named: MonthWording.Category?
+        let budget: MealBudget
         let grades: Grades
         let figures: Figures
+
+        fileprivate var order: (String, String, String, String) { (named?.title ?? "", category.text, grades.rawValue, budget.rawValue) }
     }
 
     let school: UUID
@@ -56,6 +60,8 @@ struct BudgetReport: Sendable, Equatable {
     let closed: ClosedMealMonth?
     let wording: MonthWording
     let entries: [Entry]
+    /// The total by budget, corrections included.
+    let shares: BudgetShares
 
     /// The entries for the month's own days.
     var own: [Entry] { entries.filter { $0.day >= month.first } }
@@ -63,24 +69,19 @@ struct BudgetReport: Sendable, Equatable {
     var corrections: [Entry] { entries.filter { $0.day < month.first } }
     var total: Money { entries.map(\.amount).total }
 
-    /// Groups entries into rows, ordered by the category's title and then by grades.
+    /// Groups entries into rows, ordered by the category's title, then by grades and by budget.
     func rows(of entries: [Entry]) -> [Row] {
-        Dictionary(grouping: entries, by: \.category).flatMap { category, entries in
-            Dictionary(grouping: entries, by: \.grades).map { grades, entries in
-                Row(category: category, named: wording.categories.first { $0.id == category }, grades: grades, figures: Figures(entries))
-            }
-        }.sorted {
-            ($0.named?.title ?? "", $0.category.text, $0.grades.rawValue) < ($1.named?.title ?? "", $1.category.text, $1.grades.rawValue)
-        }
+        Dictionary(grouping: entries) { RowKey(category: $0.category, budget: $0.budget, grades: $0.grades) }.map { key, entries in
+            Row(
+                category: key.category, named: wording.categories.first { $0.id == key.category }, budget: key.budget, grades: key.grades,
+                figures: Figures(entries))
+        }.sorted { $0.order < $1.order }
     }
 
-    /// What each budget paid, corrections included.
-    var budgets: [(budget: MealBudget, amount: Money)] {
-        let rows = rows(of: entries)
-        return MealBudget.allCases.compactMap { budget in
-            let own = rows.filter { $0.named?.budget == budget }
-            return own.isEmpty ? nil : (budget, own.map(\.figures.amount).total)
-        }
+    private struct RowKey: Hashable {
+        let category: UUID
+        let budget: MealBudget
+        let grades: Grades
     }
 }
 
@@ -92,30 +93,39 @@ extension BudgetReport {
         wording = try closed?.wording ?? MonthWording(of: school, in: transaction)
         entries = try transaction.records(
             """
-            select account_id, category_id, day, is_primary, amount, child_days from \(Self.entries(of: "\(school)", in: month)) entry
-            order by day, account_id, category_id
+            select * from \(Self.entries(of: "\(school)", in: month)) entry order by day, account_id, category_id, budget
             """
         ) { row in
             try Entry(
-                account: row["account_id"], category: row["category_id"], day: row["day"],
+                account: row["account_id"], category: row["category_id"], budget: MealBudget(stored: row["budget"]), day: row["day"],
                 grades: row["is_primary", as: Bool.self] ? .primary : .senior, amount: row["amount"], childDays: row["child_days"])
         }
+        let own: SQL = """
+            (select \(school)::uuid as school_id, \(month.first)::date as month, * from \(Self.entries(of: "\(school)", in: month)) entry)
+            """
+        shares = try BudgetShares.bySchool(of: own, in: transaction)[school] ?? BudgetShares()
     }
 
-    /// Returns a subquery of a school's entries, with the columns `account_id, category_id, day, is_primary, amount, child_days`.
+    /// Returns a subquery of a school's entries, with the columns `account_id, category_id, budget, day, is_primary, amount, child_days`.
+    ///
+    /// Its column `divided_in` is the month whose percentages divide the entry: what is taken back is divided as it was when it was paid.
+    /// A correction that passes a day from one budget to another takes the child-day with it.
     static func entries(of school: SQL, in month: Month) -> SQL {
         """
-        (select p.account_id, p.category_id, p.day, p.grade <= 4 as is_primary, p.amount,
-            (earlier.amount + p.amount > 0)::int - (earlier.amount > 0)::int as child_days
+        (select p.account_id, p.category_id, p.budget, p.day, p.grade <= 4 as is_primary, p.amount,
+            (coalesce(earlier.amount, 0) + p.amount > 0)::int - (coalesce(earlier.amount, 0) > 0)::int as child_days,
+            coalesce(case when p.amount < 0 then earlier.paid_in end, \(month.first)) as divided_in
         from (
-            select account_id, category_id, day, max(grade) as grade, sum(amount)::bigint as amount from budget_part
-            where school_id = \(school) and month = \(month.first) group by account_id, category_id, day having sum(amount) <> 0
+            select account_id, category_id, paying_budget as budget, day, max(grade) as grade, sum(amount)::bigint as amount
+            from budget_part where school_id = \(school) and month = \(month.first) group by 1, 2, 3, 4 having sum(amount) <> 0
         ) p
         cross join lateral (
-            select case when p.day < \(month.first) then (
-                select coalesce(sum(e.amount), 0)::bigint from budget_part e
-                where e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id and e.month < \(month.first))
-            else 0 end as amount
+            select case when count(distinct e.paying_budget) filter (where e.month = \(month.first)) > 1
+                    then sum(e.amount) filter (where e.month < \(month.first) and e.paying_budget = p.budget)
+                    else sum(e.amount) filter (where e.month < \(month.first)) end as amount,
+                max(e.month) filter (where e.month < \(month.first) and e.amount > 0) as paid_in
+            from budget_part e
+            where p.day < \(month.first) and e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id
         ) earlier)
         """
     }

@@ -35,6 +35,8 @@ struct BudgetReportPage: Page {
     let corrections: [Row]
     let total: Row
     let budgets: [Budget]
+    /// Says that percentages have divided the sums by budget; nil if they have not.
+    let division: String?
     let signers: MealSigners
     let pdf: String
     let xlsx: String
@@ -50,12 +52,10 @@ extension BudgetReportPage {
         let iso = report.month.iso
         func row(_ title: String, _ figures: BudgetReport.Figures, of some: BudgetReport.Row? = nil, isCorrection: Bool = false) -> Row {
             let query: KeyValuePairs<String, (any AddressValue)?> = [
-                "month": iso, "category": some?.category, "grades": some?.grades.rawValue, "corrections": isCorrection ? 1 : nil,
+                "month": iso, "category": some?.category, "grades": some?.grades.rawValue, "budget": some?.budget.rawValue,
+                "corrections": isCorrection ? 1 : nil,
             ]
-            let note = some.map { row in
-                ([visit.tr("grades %@", row.grades.text)] + (row.named.map { [visit.words(ofBudget: $0.budget)] } ?? [])).joined(
-                    separator: " · ")
-            }
+            let note: String? = some.map { visit.tr("grades %@", $0.grades.text) + " · " + visit.words(ofBudget: $0.budget) }
             return Row(
                 title: title, note: note, children: figures.children, childDays: figures.childDays,
                 meanText: isCorrection ? nil : figures.mean.map(visit.plain), amount: figures.amount,
@@ -75,9 +75,10 @@ extension BudgetReportPage {
         total = Row(
             title: visit.tr("Total with corrections"), note: nil, children: nil, childDays: all.childDays, meanText: nil,
             amount: all.amount, amountText: visit.plain(all.amount), lines: nil)
-        budgets = report.budgets.map {
-            Budget(title: visit.tr("Budget: %@", visit.words(ofBudget: $0.budget)), amountText: visit.money($0.amount))
+        budgets = report.shares.budgets.map {
+            Budget(title: visit.tr("Budget: %@", visit.words(ofBudget: $0)), amountText: visit.money(report.shares[$0]))
         }
+        division = visit.note(on: report.shares)
         pdf = Routes.address("/ledger/schools/{school}/meal-report.pdf", id, query: ["month": iso])
         xlsx = Routes.address("/ledger/schools/{school}/meal-report.xlsx", id, query: ["month": iso])
         agreement = Routes.address("/canteen/schools/{school}/month/agreement", id, query: ["month": iso])

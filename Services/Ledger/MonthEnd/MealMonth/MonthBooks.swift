@@ -112,6 +112,14 @@ struct MonthBooks: Sendable {
         """
     }
 
+    /// Returns SQL for a JSON list of what each budget paid for each day, among the rows of `budget_part` that meet a condition.
+    static func budgetsByDay(where condition: SQL) -> SQL {
+        """
+        (select coalesce(jsonb_agg(paid), '[]')
+        from (select day, paying_budget, sum(amount) as amount from budget_part where \(condition) group by 1, 2) paid)
+        """
+    }
+
     /// The last month that is closed.
     func lastClosed(in transaction: borrowing Transaction) throws -> Month? {
         try transaction.first("select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self)

@@ -73,7 +73,7 @@ struct MealLine: Sendable {
         let meal: String
         let category: UUID
         let amount: Money
-        var source: MealBudget?
+        let source: MealBudget
     }
 
     /// The day of the meal.
@@ -151,7 +151,7 @@ struct MealLine: Sendable {
             var moved = Shares(budget: claim.amount, subsidies: place == 0 ? shares.subsidies : .zero)
             moved.attribute(claim.amount, to: claim.source)
             let key: SupplierAct.Key = .init(corrected: day < month.first ? Month(of: day).first : nil, subject: subject)
-            // A meal that passes from one category to another has two claims.
+            // A meal that passes from one category or budget to another has two claims.
             let isFirst: Bool = !claims.prefix(place).contains { $0.meal == claim.meal }
             return SupplierAct.Row(key: key, count: 0, shares: moved * count, recounted: isFirst ? count : 0)
         }
@@ -171,15 +171,6 @@ struct MealLine: Sendable {
             // Money that passes from one budget to another is more than the line's own budget.
             if let place = places.first { pieces[place].attribute(left, to: claim.source) }
         }
-    }
-
-    /// Returns the line with each claim's source, as it is in an accounting month.
-    fileprivate func sourced(by budgets: CategoryBudgets, in month: Month) -> MealLine {
-        var line: MealLine = self
-        for place in claims.indices {
-            line.claims[place].source = budgets.budget(of: claims[place].category, in: month)
-        }
-        return line
     }
 }
 
@@ -227,22 +218,19 @@ struct MealMovement: Sendable {
 extension Transaction {
     /// What a school's supplier was booked in an accounting month, the movements that are alike together.
     func mealLines(of school: UUID, in month: Month) throws -> [MealLine] {
-        let budgets = try CategoryBudgets(of: school, in: self)
-        return try records(
+        try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
                 refunded_lines, charged, staff, cash, count(*) as count
             from (\(Self.mealLines(of: school, in: month))) l
             group by day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
                 refunded_lines, charged, staff, cash
-            """, as: MealLine.self
-        ).map { $0.sourced(by: budgets, in: month) }
+            """, as: MealLine.self)
     }
 
     /// Returns the supplier's movements in an accounting month for the meals of one day, one by one.
     func mealMovements(of school: UUID, in month: Month, on day: Day) throws -> [MealMovement] {
-        let budgets = try CategoryBudgets(of: school, in: self)
-        return try records(
+        try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, 1 as count, kind, what, made_at,
                 claims, refunded_lines, charged, staff, cash,
@@ -252,7 +240,7 @@ extension Transaction {
             """
         ) { row in
             try MealMovement(
-                line: MealLine(row: row).sourced(by: budgets, in: month), kind: row["kind"], what: row["what"],
+                line: MealLine(row: row), kind: row["kind"], what: row["what"],
                 madeAt: row["made_at"], accountNumber: row["number"])
         }
     }
@@ -268,8 +256,8 @@ extension Transaction {
             ) end as budget_of_meals,
             case when l.budget <> 0 or l.kind <> 'charge' then (
                 select jsonb_agg(
-                    jsonb_build_object('meal', p.meal, 'category', p.category_id, 'amount', p.amount)
-                    order by p.meal, p.category_id)
+                    jsonb_build_object('meal', p.meal, 'category', p.category_id, 'amount', p.amount, 'source', p.paying_budget)
+                    order by p.meal, p.category_id, p.paying_budget)
                 from budget_part p where p.movement_id = l.movement_id and p.school_id = \(school)
             ) end as claims,
             case when l.kind = 'refund' then (select r.lines from refund_request r where r.id = l.movement_id) end as refunded_lines,

@@ -31,7 +31,7 @@ struct ChildCategory: Encodable, Sendable, Equatable {
         let days = children.map { child in accounts.first { $0.personID == child.id }?.today }
         let found = try transaction.records(
             """
-            select p.id, p.today, c.kind, c.meals, c.rates, e.valid_from, least(e.valid_until, c.valid_until) as valid_until,
+            select p.id, p.today, p.grade, c.kind, dated_rates(c) as rates, e.valid_from, least(e.valid_until, c.valid_until) as valid_until,
                 case when p.id = any(\(titled)) then c.title end as title,
                 coalesce(e.valid_until <= coalesce(c.valid_until, e.valid_until), false) as has_term,
                 exists (
@@ -40,7 +40,7 @@ struct ChildCategory: Encodable, Sendable, Equatable {
                 ) as is_followed
             from unnest(\(children.map(\.id)), \(children.map(\.schoolID)), \(children.map(\.className?.grade)), \(days))
                 as p (id, school_id, grade, today)
-            join meal_category c on c.school_id = p.school_id and not c.ended and p.grade between c.grade_from and c.grade_to
+            join meal_category c on c.school_id = p.school_id and not c.ended and p.grade is not null
             left join meal_entitlement e on e.person_id = p.id and e.category_id = c.id and not e.ended
             where (c.kind = 'grade' or e.id is not null) and least(e.valid_until, c.valid_until, p.today) = p.today
                 and (c.kind <> 'home' or p.id = any(\(represented)))
@@ -55,12 +55,18 @@ struct ChildCategory: Encodable, Sendable, Equatable {
     private init?(_ row: DatabaseRow, _ visit: Visit) throws {
         let today = try row["today", as: Day.self]
         let rates = try row["rates", as: JSON<[MealRate]>.self].value
-        guard let begins = try [rates.map(\.from).min(), row["valid_from", as: Day?.self]].compactMap(\.self).max(),
-            let rate = rates.amount(on: max(begins, today))
-        else { return nil }
-        let hasTerm: Bool = try row["has_term"]
-        let until: Day? = try row["valid_until"]
-        let meals = try row["meals", as: [String].self].map { Self.name(ofMeal: $0, visit) }.joined(separator: ", ")
+        let grade: Int = try row["grade"]
+        let first: Day = try max(row["valid_from", as: Day?.self] ?? today, today)
+        let coming: [MealRate] = rates.filter { $0.from >= rates.rate(on: first)?.from ?? first }
+        guard let own = coming.first(where: { $0.terms?.grades.contains(grade) == true }) else { return nil }
+        let begins: Day = max(own.from, first)
+        let rate: Money = own.amount
+        let lost: Day? = coming.first { $0.from > own.from && $0.terms?.grades.contains(grade) == false }.map { $0.from - 1 }
+        let last: Day? = try row["valid_until"]
+        let until: Day? = [last, lost].compactMap(\.self).min()
+        guard begins <= until ?? begins else { return nil }
+        let hasTerm: Bool = try row["has_term", as: Bool.self] && until == last
+        let meals: String = (own.terms?.meals ?? []).map { Self.name(ofMeal: $0, visit) }.joined(separator: ", ")
         func date(_ day: Day) -> String { visit.format.date(day, thisYear: today.year) }
         title = try row["title", as: String?.self] ?? visit.tr("Free meals")
         pays =

@@ -17,7 +17,7 @@ enum KnownCategories {
             on conflict (id) do update set school_id = excluded.school_id, version = excluded.version, title = excluded.title,
                 kind = excluded.kind, grade_from = excluded.grade_from, grade_to = excluded.grade_to, meals = excluded.meals,
                 budget = excluded.budget, rates = excluded.rates, valid_until = excluded.valid_until, ended = excluded.ended
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: [heard]).comparison) known.version
             """)
         // A title stays the municipality's whatever the version, because a closed month may keep it after a renaming.
         guard let town = one.titledBy else { return }

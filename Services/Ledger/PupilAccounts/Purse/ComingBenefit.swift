@@ -22,7 +22,8 @@ struct ComingBenefit: Codable, Sendable {
     }
 
     let categoryID: UUID
-    let meals: [String]
+    /// The pupil's present grade.
+    let grade: Int
     let rates: [MealRate]
     let isByGrade: Bool
     let isWithdrawn: Bool
@@ -32,11 +33,12 @@ struct ComingBenefit: Codable, Sendable {
     /// A JSON list of the past, present and coming rights of the pupil `p` with the account `m`.
     static let list: SQL = """
         (select coalesce(jsonb_agg(jsonb_build_object(
-            'categoryID', c.id, 'meals', c.meals, 'rates', c.rates, 'isByGrade', c.kind = 'grade', 'from', e.valid_from,
+            'categoryID', c.id, 'grade', p.grade, 'rates', dated_rates(c), 'isByGrade', c.kind = 'grade', 'from', e.valid_from,
             'until', least(e.valid_until, c.valid_until), 'isWithdrawn', c.ended or e.ended is true)), '[]')
         from meal_category c left join meal_entitlement e on e.person_id = m.person_id and e.category_id = c.id and c.kind <> 'grade'
-        where c.school_id = m.school_id and c.kind <> 'home' and p.grade between c.grade_from and c.grade_to
-            and (c.kind = 'grade' or e.id is not null))
+        where c.school_id = m.school_id and c.kind <> 'home' and (c.kind = 'grade' or e.id is not null) and exists (
+            select from jsonb_array_elements(dated_rates(c)) rate
+            where p.grade between (rate #>> '{terms,gradeFrom}')::integer and (rate #>> '{terms,gradeTo}')::integer))
         """
 
     /// Returns what the family would pay for each sale with the rights of a day. Where no right is known, that is what it has paid.
@@ -62,7 +64,7 @@ struct ComingBenefit: Codable, Sendable {
     }
 
     private func category(on day: Day) -> BudgetDay.Category? {
-        guard !isWithdrawn, from ?? day <= day, day <= until ?? day, let rate = rates.amount(on: day) else { return nil }
-        return BudgetDay.Category(id: categoryID, meals: meals, rate: rate, isByGrade: isByGrade)
+        guard !isWithdrawn, from ?? day <= day, day <= until ?? day else { return nil }
+        return rates.category(categoryID, isByGrade: isByGrade, inGrade: grade, on: day)
     }
 }

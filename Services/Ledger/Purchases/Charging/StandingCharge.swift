@@ -12,6 +12,17 @@ struct StandingCharge: Sendable, Equatable {
         let paid: Money
     }
 
+    /// A category's part with the budget that pays it.
+    struct Claim: Sendable, Equatable {
+        let part: BudgetPart
+        let budget: MealBudget
+        /// Another budget that a recount takes for `budget`: see `budget_part.rated_budget`.
+        var rated: MealBudget?
+
+        /// Returns the budget that is to pay the part when its rate names this one.
+        func budget(under named: MealBudget?) -> MealBudget { named == rated ? budget : named ?? budget }
+    }
+
     let id: UUID
     let accountID: UUID
     let personID: UUID
@@ -23,7 +34,9 @@ struct StandingCharge: Sendable, Equatable {
     let businessDay: Day
     let sale: BudgetDay.Sale
     /// What the categories have in it, in the order of the day's meals.
-    let parts: [BudgetPart]
+    let claims: [Claim]
+
+    var parts: [BudgetPart] { claims.map(\.part) }
 
     /// Returns the posted charges among those whose ids a subquery gives, in three statements.
     static func all(among ids: SQL, in transaction: borrowing Transaction) throws -> [StandingCharge] {
@@ -36,7 +49,7 @@ struct StandingCharge: Sendable, Equatable {
             where k.state = 'posted'
             """, as: Row.self)
         guard !rows.isEmpty else { return [] }
-        let parts: [UUID: [BudgetPart]] = try parts(of: rows.map(\.id), in: transaction)
+        let claims: [UUID: [Claim]] = try claims(of: rows.map(\.id), in: transaction)
         let refunded: [UUID: [RefundedLine]] = try lines(of: rows.filter { $0.refunded > .zero }, in: transaction)
         // A month of a school has thousands of charges and a handful of menus.
         let portions: [String: [SoldPortions]] = try Set(rows.map(\.portions)).reduce(into: [:]) { decoded, text in
@@ -49,7 +62,7 @@ struct StandingCharge: Sendable, Equatable {
                 sale: BudgetDay.Sale(
                     id: row.saleID, soldAt: row.soldAt, portions: portions[row.portions] ?? [],
                     left: row.amount - row.refunded, refunded: refunded[row.id] ?? []),
-                parts: parts[row.id] ?? [])
+                claims: claims[row.id] ?? [])
         }
     }
 
@@ -88,27 +101,29 @@ struct StandingCharge: Sendable, Equatable {
     ///
     /// - Parameters:
     ///   - changes: below zero for what a category gets back.
+    ///   - budgets: of each of the changes; without them each goes to the budget that has paid its meal.
     ///   - refunded: by how much the charge's price goes down.
     ///   - lines: those that the refund names.
     ///   - grade: of the child on the meal's day; a category that has a part in the meal keeps the one that it has.
     func note(
-        _ changes: [BudgetPart], refunded: Money = .zero, lines: [RefundedLine] = [], by movement: UUID, school: UUID, month: Day?,
-        grade: Int? = nil, in transaction: borrowing Transaction
+        _ changes: [BudgetPart], budgets: [MealBudget] = [], refunded: Money = .zero, lines: [RefundedLine] = [], by movement: UUID,
+        school: UUID, month: Day?, grade: Int? = nil, in transaction: borrowing Transaction
     ) throws {
         try transaction.execute(
             """
             with noted as (
                 insert into budget_part
-                    (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month)
+                    (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month, paying_budget)
                 select \(movement), \(id), \(school), \(accountID), n.category_id, \(day), n.meal,
                     coalesce(
                         (select p.grade from budget_part p
                             where p.charge_id = \(id) and p.category_id = n.category_id and p.meal = n.meal
                             group by p.grade having sum(p.amount) > 0 limit 1),
                         \(grade)::integer),
-                    n.amount, \(month)
-                from unnest(\(changes.map(\.categoryID)), \(changes.map(\.meal)), \(changes.map(\.amount)))
-                    as n (category_id, meal, amount)
+                    n.amount, \(month), n.budget
+                from unnest(
+                    \(changes.map(\.categoryID)), \(changes.map(\.meal)), \(changes.map(\.amount)), \(budgets.map(\.rawValue))::text[]
+                ) as n (category_id, meal, amount, budget)
             )
             update meals_account
             set spent = spent - charge_counted(\(sale.left), \(JSON(sale.portions)), \(JSON(parts)), \(JSON(sale.refunded)))
@@ -117,16 +132,24 @@ struct StandingCharge: Sendable, Equatable {
             """)
     }
 
-    private static func parts(of charges: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [BudgetPart]] {
-        let found: [(UUID, [BudgetPart])] = try transaction.rows(
+    private static func claims(of charges: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Claim]] {
+        let found: [(UUID, [Claim])] = try transaction.records(
             """
-            select asked.id, p.category_id, p.meal, p.amount from unnest(\(charges)::uuid[]) asked (id)
+            select asked.id, p.category_id, p.meal, p.amount, p.budget, p.rated from unnest(\(charges)::uuid[]) asked (id)
             cross join lateral (
-                select category_id, meal, sum(amount)::bigint as amount from budget_part where charge_id = asked.id
-                group by category_id, meal having sum(amount) > 0
+                select category_id, meal, sum(amount)::bigint as amount, (array_agg(budget order by amount desc, budget))[1] as budget,
+                    (array_agg(rated order by amount desc, budget))[1] as rated
+                from (
+                    select category_id, meal, paying_budget as budget, sum(amount) as amount, max(rated_budget) as rated
+                    from budget_part where charge_id = asked.id group by 1, 2, 3
+                ) paid group by category_id, meal having sum(amount) > 0
             ) p order by array_position(\(BudgetDay.meals)::text[], p.meal)
-            """, as: UUID.self, UUID.self, String.self, Money.self
-        ).map { ($0.0, [BudgetPart(categoryID: $0.1, meal: $0.2, amount: $0.3)]) }
+            """
+        ) { row in
+            let part: BudgetPart = try BudgetPart(categoryID: row["category_id"], meal: row["meal"], amount: row["amount"])
+            let rated: MealBudget? = try row["rated", as: String?.self].flatMap(MealBudget.init(rawValue:))
+            return try (row["id", as: UUID.self], [Claim(part: part, budget: MealBudget(stored: row["budget"]), rated: rated)])
+        }
         return Dictionary(found, uniquingKeysWith: +)
     }
 
@@ -174,4 +197,7 @@ struct StandingCharge: Sendable, Equatable {
 
 extension BudgetPart {
     var negated: BudgetPart { BudgetPart(categoryID: categoryID, meal: meal, amount: -amount) }
+
+    /// Names its meal and category.
+    var key: String { "\(meal) \(categoryID.text)" }
 }

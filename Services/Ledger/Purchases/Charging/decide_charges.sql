@@ -1,4 +1,4 @@
--- revision 8
+-- revision 9
 -- Deciding charges: many commands in one round trip and one transaction (design §5, §7).
 --
 -- The accounts are locked first, in the order of their ids, so that two copies that share accounts wait for each
@@ -193,9 +193,12 @@ begin
                 s.sale_id, s.offline_day is not null or s.own_part > 0 and s.new_balance < 0, s.month
             from split s
         ), claimed as (
-            insert into budget_part (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month)
+            insert into budget_part
+                (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month, paying_budget)
             select s.id, s.id, (s.details #>> '{benefit,schoolID}')::uuid, s.account_id, x.category_id, s.meal_on, x.meal,
-                (s.details #>> '{benefit,grade}')::integer, x.amount, s.month
+                (s.details #>> '{benefit,grade}')::integer, x.amount, s.month,
+                (select cover ->> 'budget' from jsonb_path_query(s.details, '$.benefit.portions[*].covers[*]') cover
+                    where (cover ->> 'categoryID')::uuid = x.category_id limit 1)
             from split s cross join lateral unnest(s.budget_shares) x
         ), organisations as materialized (
             select s.id, s.supplier_id as account_id, s.amount from split s
