@@ -16,7 +16,7 @@ extension NotifierHearings {
             on conflict (id) do update set school_id = excluded.school_id, kind = excluded.kind, grade_from = excluded.grade_from,
                 grade_to = excluded.grade_to, meals = excluded.meals, rates = excluded.rates, valid_until = excluded.valid_until,
                 ended = excluded.ended, version = excluded.version
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: [heard]).comparison) known.version
             """)
     }
 

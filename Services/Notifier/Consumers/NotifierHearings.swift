@@ -99,7 +99,7 @@ enum NotifierHearings {
             .each(UnpaidDuesChanged.self) { heard, tx, _ in try remember(dues: heard, in: tx) }.kept(in: "child_dues"),
             .batch(ComingMealsChanged.self) { heard, tx, _ in try remember(comingMeals: heard, in: tx) }.kept(in: "coming_meals"),
             .each(AutoTopUpPauseChanged.self) { heard, tx, _ in try remember(pause: heard, in: tx) }.kept(in: "paused_top_up"),
-            .each(MealCategoryChanged.self) { heard, tx, _ in try remember(category: heard, in: tx) }.needing(revision: 2),
+            .each(MealCategoryChanged.self) { heard, tx, _ in try remember(category: heard, in: tx) }.needing(revision: 4),
             .each(MealEntitlementChanged.self) { heard, tx, _ in try remember(entitlement: heard, in: tx) }.kept(in: "meal_entitlement")
                 .needing(revision: 2),
             KnownCards.subscription,

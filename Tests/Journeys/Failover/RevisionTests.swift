@@ -24,13 +24,13 @@ import Testing
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacherIDs", CardChanged.name: "changedAt",
         OpeningListSent.name: "setAsideRows",
-        ConsentChanged.name: "isGiven", MealCategoryChanged.name: "titledBy", AbsenceNoteChanged.name: "writtenBy",
+        ConsentChanged.name: "isGiven", MealCategoryChanged.name: "terms", AbsenceNoteChanged.name: "writtenBy",
     ]
 
     /// Their revision adds no field. It keeps them from asking an older owner, whose catalogue does not let them hear the state.
     private static let newListeners: Set<String> = [
         "journal.gates \(CardChanged.name)", "journal.gates \(SilenceChanged.name)",
-        "notifier.feed \(MealCategoryChanged.name)", "notifier.feed \(MealEntitlementChanged.name)",
+        "notifier.feed \(MealEntitlementChanged.name)",
         "notifier.feed \(ListedPhoneChanged.name)", "journal.purchases \(CashSaleChanged.name)",
     ]
 

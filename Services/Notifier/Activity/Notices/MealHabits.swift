@@ -30,6 +30,9 @@ struct MealHabits: Codable, Sendable {
 
     private struct Right: Codable, Sendable {
         let categoryID: UUID
+        /// The pupil's present grade.
+        let grade: Int
+        /// The meals of a rate without terms, which is for the pupil's grade.
         let meals: [String]
         let rates: [MealRate]
         let isByGrade: Bool
@@ -38,8 +41,9 @@ struct MealHabits: Codable, Sendable {
         let until: Day?
 
         func category(on day: Day) -> BudgetDay.Category? {
-            guard !isWithdrawn, from ?? day <= day, day <= until ?? day, let rate = rates.amount(on: day) else { return nil }
-            return BudgetDay.Category(id: categoryID, meals: meals, rate: rate, isByGrade: isByGrade)
+            guard !isWithdrawn, from ?? day <= day, day <= until ?? day, let rate = rates.rate(on: day) else { return nil }
+            guard rate.terms?.grades.contains(grade) != false else { return nil }
+            return BudgetDay.Category(id: categoryID, meals: rate.terms?.meals ?? meals, rate: rate.amount, isByGrade: isByGrade)
         }
     }
 
@@ -86,15 +90,17 @@ struct MealHabits: Codable, Sendable {
                 from \(Directory.pupilsWithZones) enrolled where enrolled.person_id = \(child)),
             'rights', (
             select coalesce(jsonb_agg(jsonb_build_object(
-                'categoryID', category.id, 'meals', category.meals,
+                'categoryID', category.id, 'grade', pupil.grade, 'meals', category.meals,
                 'rates', category.rates, 'isByGrade', category.kind = 'grade', 'isWithdrawn', category.ended, 'from', held.valid_from,
                 'until', least(held.valid_until, category.valid_until))), '[]')
             from \(Directory.pupilsInClasses) pupil
             join \(Directory.pupilsWithZones) place on place.person_id = pupil.person_id
             cross join lateral (select * from meal_category where school_id = place.school_id offset 0) category
             left join meal_entitlement held on held.child_id = \(child) and held.category_id = category.id and category.kind <> 'grade'
-            where pupil.person_id = \(child) and category.kind <> 'home' and pupil.grade between category.grade_from and category.grade_to
-                and (category.kind = 'grade' or held.id is not null)))
+            where pupil.person_id = \(child) and category.kind <> 'home' and (category.kind = 'grade' or held.id is not null) and exists (
+                select from jsonb_array_elements(category.rates) rate
+                where pupil.grade between coalesce((rate #>> '{terms,gradeFrom}')::integer, category.grade_from)
+                    and coalesce((rate #>> '{terms,gradeTo}')::integer, category.grade_to))))
         """
     }
 
