@@ -53,6 +53,7 @@ struct AccessRoutes {
         WardrobeForm(database: database).add(to: &book)
         VisitorRoutes(parts: parts).add(to: &book)
         TownGates.add(to: &book, database)
+        PassagesAPI.add(to: &book)
         let (ofSchool, export) = (RouteSubject.school(parameter: "school"), SchoolExport(database: database))
         book.page("/access/schools/{school}/needs", .seeSchoolNeeds, about: ofSchool) {
             try await EntranceNeeds.page(for: $0, database)

@@ -36,39 +36,33 @@ struct TownGates: Encodable, Sendable {
         book.file("/access/municipalities/{municipality}/today.xlsx", .seeDepartment, about: town, holding: .noNames) { visit in
             try await TownGates(for: visit, database).file(visit)
         }
+        SchoolGates.add(to: &book)
     }
 
     init(for visit: Visit, _ database: Database) async throws {
         let id: UUID = try visit.uuid("municipality")
-        let (town, schools, counts, late) = try await database.read { tx -> (SchoolRecord, [SchoolRecord], [(UUID, Int, Int)], Set<UUID>) in
+        let (town, gates) = try await database.read { tx -> (SchoolRecord, [SchoolGates]) in
             guard let town = try Directory.school(id, in: tx), town.isMunicipality else { throw Problem.notFound }
-            let schools: [SchoolRecord] = try Directory.teachingSchools(ofMunicipality: id, at: visit.now, in: tx)
-            let gated: [UUID] = schools.filter { $0.has(module: "entrance") }.map(\.id)
-            return (town, schools, try Self.counts(at: gated, in: tx), try GateGaps.schools(among: gated, at: visit.now, in: tx))
+            return (town, try SchoolGates.all(ofMunicipality: id, at: visit.now, in: tx))
         }
-        let bySchool: [UUID: (working: Int, silent: Int)] = Dictionary(counts.map { ($0.0, ($0.1, $0.2)) }) { $1 }
         func words(_ silent: Int?, of working: Int, hasDevices: Bool) -> String {
             if let silent { return visit.tr("%@ of %@", silent, working) }
             return hasDevices ? visit.tr("no turnstile data") : visit.tr("no turnstiles")
         }
-        let all: [Row] = schools.map { school in
-            let own: (working: Int, silent: Int) = bySchool[school.id] ?? (0, 0)
-            // A silence is reported later than the school's own pages say that the data are missing. Until then zero would be a guess.
-            let isKnown: Bool = own.silent > 0 || own.working > 0 && !late.contains(school.id)
-            let silent: Int? = isKnown ? own.silent : nil
-            return Row(
-                id: school.id, name: school.name, working: own.working, silent: silent,
-                words: words(silent, of: own.working, hasDevices: bySchool[school.id] != nil), isAlarming: own.silent > 0)
+        let all: [Row] = gates.map { own in
+            Row(
+                id: own.school.id, name: own.school.name, working: own.working, silent: own.silent,
+                words: words(own.silent, of: own.working, hasDevices: own.hasDevices), isAlarming: (own.silent ?? 0) > 0)
         }
         municipality = town.name
         rows = all
         let sum: (working: Int, silent: Int)? = Self.sum(of: all)
-        total = words(sum?.silent, of: sum?.working ?? 0, hasDevices: !counts.isEmpty)
-        func names(where isLacking: (Row) -> Bool) -> String? {
-            let found: [String] = all.filter(isLacking).map(\.name)
+        total = words(sum?.silent, of: sum?.working ?? 0, hasDevices: gates.contains(where: \.hasDevices))
+        func names(where isLacking: (SchoolGates) -> Bool) -> String? {
+            let found: [String] = gates.filter(isLacking).map(\.school.name)
             return found.isEmpty ? nil : found.joined(separator: "; ")
         }
-        let unheard: String? = names { bySchool[$0.id]?.working == 0 }
+        let unheard: String? = names { $0.hasDevices && $0.working == 0 }
         let delayed: String? = names { $0.working > 0 && $0.silent == nil }
         let gaps: [String] = [
             unheard.map { visit.tr("No turnstile of these schools has sent anything yet: %@.", $0) },
@@ -82,18 +76,6 @@ struct TownGates: Encodable, Sendable {
     private static func sum(of rows: [Row]) -> (working: Int, silent: Int)? {
         let known: [Row] = rows.filter { $0.silent != nil }
         return known.isEmpty ? nil : (known.map(\.working).reduce(0, +), known.compactMap(\.silent).reduce(0, +))
-    }
-
-    /// Returns each school that has devices in service, with how many of them have been heard, and how many are silent.
-    private static func counts(at schools: [UUID], in tx: borrowing Transaction) throws -> [(UUID, Int, Int)] {
-        try tx.rows(
-            """
-            select device.school_id, count(heard.at), count(*) filter (where heard.at <= s.since)
-            from device cross join lateral (select \(DeviceHealth.heard) as at offset 0) heard
-            left join device_silence s on s.device_id = device.id and not s.ended
-            where device.school_id = any(\(schools)::uuid[]) and not device.ended and not \(Device.isDesk)
-            group by device.school_id
-            """, as: UUID.self, Int.self, Int.self)
     }
 
     private func file(_ visit: Visit) throws -> Answer {

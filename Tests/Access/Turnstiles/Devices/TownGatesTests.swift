@@ -11,6 +11,12 @@ import Testing
 @testable import Access
 
 @Suite("The silent turnstiles of a municipality", .serialized, .database(AccessService.migrations)) struct TownGatesTests {
+    private struct Listed: Decodable, Equatable {
+        let schoolId: UUID
+        let turnstiles: Int
+        let silent: Int?
+    }
+
     private let site: SchoolWithLibrary = SchoolWithLibrary()
     private let town: UUID = .v7()
 
@@ -61,6 +67,10 @@ import Testing
             expect(line.contains("data-row=\"\(site.school.text)\"") && line.contains("1 из 2") && line.contains("нет турникетов"))
             expect(!line.contains("<html") && !line.contains("на связь"))
             try await expectEqual(officer.get(address + ".xlsx").status, .ok)
+            let program: APIProgram = try await APIProgram(client, site.database, scopes: ["town"], at: [town])
+            let listed: [Listed] = try await program.rows("/access/api/v1/municipalities/\(town.text)/turnstiles")
+            expectEqual(listed.count, 100)
+            expectEqual(listed.filter { $0.silent != nil }, [Listed(schoolId: site.school, turnstiles: 2, silent: 1)])
             try await expect(site.browser(client, site.gateGuard).get(address).status != .ok)
         }
     }
