@@ -21,4 +21,24 @@ enum EarlierAccounts {
         where first_move.is_away)
         """
     }
+
+    /// Returns a subquery with `id, person_id, school_id, is_staff` of the accounts that the school has had at any time since a moment.
+    static func of(_ school: UUID, since moment: Date) -> SQL {
+        """
+        (select id, person_id, school_id, is_staff from meals_account where school_id = \(school)
+        union
+        select gone.* from school_crossing away
+        cross join lateral (select id, person_id, school_id, is_staff from meals_account where id = away.account_id offset 0) gone
+        where away.from_school_id = \(school) and away.kind = 'move' and away.made_at >= \(moment))
+        """
+    }
+
+    /// Returns SQL for the school that had an account at a moment. `account` is the alias of a row with `id` and today's `school_id`.
+    static func school(of account: SQL, at moment: SQL) -> SQL {
+        """
+        coalesce((
+            select from_school_id from (select * from school_crossing where account_id = \(account).id offset 0) later
+            where later.kind = 'move' and later.made_at >= \(moment) order by later.number limit 1), \(account).school_id)
+        """
+    }
 }

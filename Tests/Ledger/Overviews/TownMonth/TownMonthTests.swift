@@ -87,6 +87,28 @@ import Testing
         }
     }
 
+    @Test("the API has the month's figures by school and day") func api() async throws {
+        struct Listed: Decodable, Equatable {
+            let day: String
+            let childDays: Int
+            let amount: Int64
+        }
+        try await Cabinet.story(school) { cabinet in
+            try await join(school.school, "Гимназия")
+            try await addSecondSchool()
+            try await school.assign(rate: 8_200, to: .regional)
+            let first: Day = school.october.first
+            for day in [first, first + 1, school.today] { try await school.lunch(school.masha, on: day, "5-11 классы", 8_200, rate: 8_200) }
+            let program: APIProgram = try await APIProgram(cabinet.client, school.database, scopes: ["town"], at: [town])
+            let list: String = "/ledger/api/v1/municipalities/\(town.text)/free-meals"
+            let october: [Listed] = try await program.rows(list, during: (first + 9)...(first + 9))
+            try await expectEqual(october.map(\.amount).reduce(0, +), read(school.october).own?.amount.kopecks)
+            let all: [Listed] = try await program.rows(list, during: first...school.today)
+            expectEqual(all.map(\.day), [first, first, first + 1, school.today].map(\.iso))
+            expectEqual(all.map(\.childDays), [1, 1, 1, 1])
+        }
+    }
+
     /// Tells Ledger the title of the regional category that pays at a rate.
     private func entitle(rate: Int64, _ title: String, by author: UUID?, version: Int64 = 1) async throws {
         let category: MealCategoryChanged = MealCategoryChanged(
