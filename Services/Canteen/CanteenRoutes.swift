@@ -100,6 +100,7 @@ struct CanteenRoutes {
             try await CanteenNeeds.page(for: $0, database)
         }
         PortionRoutes(database: database).add(to: &book)
+        MealsAPI.add(to: &book)
         TillsForm(database: database, outbox: outbox).add(to: &book)
         KitchenRoutes(database: database, outbox: outbox).add(to: &book)
         CateringRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)

@@ -129,73 +129,15 @@ extension BookedMonth {
     ///
     /// Its columns are `id, sale_id, person_id, day, meal, kind, made_at, amount`, and the meals' part of the amount:
     /// `cost, budget, subsidy`. `is_staff` marks what staff bought, which belongs in no sheet.
-    ///
-    /// Each row moves its sale from one state to the next. A refund that names no lines returns the buffet's goods first.
-    /// Subsidies pay a sale's meals before its goods. A correction has no amount: it moves a part between payers.
     func movements(of people: [UUID]? = nil) -> SQL {
         let days = Set(month.days + (1...Self.daysBefore).map { month.first - $0 } + sums.map(\.day)).sorted()
         let narrowed: SQL = people.map { "and s.person_id = any(\($0))" } ?? ""
         return """
             (select m.id, s.id as sale_id, s.person_id, s.day, s.meal, m.kind, m.made_at, m.amount, m.cost, m.budget, m.subsidy,
                 (select true from \(Directory.adults) adult where adult.person_id = s.person_id) is not null as is_staff
-            from sale s
-            cross join lateral (
-                select a.charge_id, a.charged_at, a.withdrawn_in, coalesce(a.charged_kopecks, s.amount_kopecks) as whole,
-                    coalesce(a.month, date_trunc('month', coalesce(a.charged_on, s.day)::timestamp)::date) as month,
-                    case when s.meal = 'buffet' then 0 when jsonb_array_length(s.items) <= 1 then s.amount_kopecks else (
-                        select coalesce(sum((item ->> 'price')::bigint * (item ->> 'quantity')::bigint), 0)::bigint
-                        from jsonb_array_elements(s.items) item where item -> 'parts' <> '[]')
-                    end as meals
-                from attempt a
-                where a.sale_id = s.id and (a.state = 'accepted' or a.month is not null or a.withdrawn_in is not null) offset 0
-            ) k
-            cross join lateral (
-                select k.charge_id as id, 'charge' as kind, k.month, k.charged_at as made_at, k.whole as amount,
-                    least(k.whole, k.meals) as cost, least(k.whole, s.budget_kopecks) as budget,
-                    greatest(least(s.subsidy_kopecks, least(k.whole, k.meals) - s.budget_kopecks), 0) as subsidy
-                union all
-                select * from (\(laterMovements)) later
-                where later.kind <> 'charge' and (k.withdrawn_in is not null
-                    or exists (select from known_refund r where r.charge_id = k.charge_id offset 0)
-                    or exists (select from known_correction c where c.sale_id = s.id offset 0))
-            ) m
+            from sale s \(SaleMovements.joined(in: zone))
             where s.school_id = \(school) and m.month = \(month.first) \(narrowed) and s.day = any(\(days)::date[] || array(
                 select distinct day from budget_part where school_id = \(school) and month = \(month.first) and day < \(month.first))))
             """
-    }
-
-    /// The movements of the charge `k` of the sale `s`, each as the difference of the states before and after it.
-    private var laterMovements: SQL {
-        """
-        select id, kind, month, made_at, (rest - lag(rest, 1, 0) over turn)::bigint as amount,
-            (cost - lag(cost, 1, 0) over turn)::bigint as cost, (budget - lag(budget, 1, 0) over turn)::bigint as budget,
-            (subsidy - lag(subsidy, 1, 0) over turn)::bigint as subsidy
-        from (
-            select id, kind, month, made_at, step, rest, least(rest, meals) as cost, least(rest, budget) as budget,
-                greatest(least(subsidy, least(rest, meals) - budget), 0) as subsidy
-            from (
-                select id, kind, month, made_at, step, case when kind = 'reversal' then 0 else sum(amount) over turn end as rest,
-                    sum(meals) over turn as meals, sum(budget) over turn as budget, sum(subsidy) over turn as subsidy
-                from (
-                    select k.charge_id, 'charge', k.month, k.charged_at, 0, k.whole, k.meals, s.budget_kopecks, s.subsidy_kopecks
-                    union all
-                    select r.id, 'refund',
-                        coalesce(r.month, date_trunc('month', r.posted_at at time zone \(zone.identifier))::date), r.posted_at, 1,
-                        -r.amount_kopecks,
-                        -(select coalesce(sum(l.amount), 0)::bigint from jsonb_to_recordset(r.lines) as l (line integer, amount bigint)
-                            where l.line < jsonb_array_length(s.portions)),
-                        -r.budget_kopecks, -r.subsidy_kopecks
-                    from known_refund r where r.charge_id = k.charge_id
-                    union all
-                    select c.correction_id, 'correction', c.month, c.posted_at, 1, 0, 0, c.budget_kopecks, c.subsidy_kopecks
-                    from known_correction c where c.sale_id = s.id and c.charge_id = k.charge_id
-                    union all
-                    select k.charge_id, 'reversal', k.withdrawn_in, k.charged_at, 2, 0, 0, 0, 0 where k.withdrawn_in is not null
-                ) change (id, kind, month, made_at, step, amount, meals, budget, subsidy)
-                window turn as (order by step, made_at, id)
-            ) summed
-        ) state
-        window turn as (order by step, made_at, id)
-        """
     }
 }

@@ -2,10 +2,11 @@ import Directory
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// A school's portions on one day, as `CountPortions` has stored them (CT-8). It names nobody.
 struct PortionDay: Sendable, Equatable {
-    enum State: String, Sendable {
+    enum State: String, APIChoice {
         case counted
         /// The day needs a menu and has none, so its portions are unknown.
         case noMenu
@@ -62,18 +63,23 @@ struct PortionDay: Sendable, Equatable {
     }
 
     /// Reads one day of each school in one statement. A school whose figures are unknown is missing from the result.
-    ///
-    /// A menu that was published or withdrawn after the count is taken into account at once.
     static func of(
         _ schools: [SchoolRecord], at now: Date, on day: (SchoolRecord) -> Day, in tx: borrowing Transaction
     ) throws -> [UUID: PortionDay] {
-        let feeding: [SchoolRecord] = schools.filter { $0.has(module: "canteen") }
-        let oldest: [Date] = feeding.map { min(now, $0.zone.date(day($0) + 1, .midnight)) - maximumAge }
+        Dictionary(try of(days: schools.map { ($0, day($0)) }, at: now, in: tx).map { ($0.school, $0) }) { $1 }
+    }
+
+    /// Reads any days of any schools in one statement, and leaves out those whose figures are unknown.
+    ///
+    /// A menu that was published or withdrawn after the count is taken into account at once.
+    static func of(days: [(school: SchoolRecord, day: Day)], at now: Date, in tx: borrowing Transaction) throws -> [PortionDay] {
+        let feeding: [(school: SchoolRecord, day: Day)] = days.filter { $0.school.has(module: "canteen") }
+        let oldest: [Date] = feeding.map { min(now, $0.school.zone.date($0.day + 1, .midnight)) - maximumAge }
         let rows: [PortionDay?] = try tx.records(
             """
             select p.school_id, p.day, p.state, p.meals, p.diets, p.closes_at, p.counted_at,
                 exists (select from menu where menu.school_id = p.school_id and menu.day = p.day offset 0) as has_menu
-            from unnest(\(feeding.map(\.id)), \(feeding.map(day)), \(oldest)) as asked (school_id, day, oldest)
+            from unnest(\(feeding.map(\.school.id)), \(feeding.map(\.day)), \(oldest)) as asked (school_id, day, oldest)
             join portion_day p on p.school_id = asked.school_id and p.day = asked.day and p.counted_at >= asked.oldest
             """
         ) { row in
@@ -87,7 +93,7 @@ struct PortionDay: Sendable, Equatable {
             guard state == .counted, !hasMenu else { return stored }
             return PortionDay(school: stored.school, day: stored.day, state: .noMenu, countedAt: stored.countedAt)
         }
-        return Dictionary(rows.compactMap(\.self).map { ($0.school, $0) }) { $1 }
+        return rows.compactMap(\.self)
     }
 
     /// Stores the count, unless another replica has stored a later one.

@@ -33,16 +33,14 @@ struct Serving: Sendable, Equatable {
         _ children: [UUID], on day: Day, withRefunded: Bool = false, in transaction: borrowing Transaction
     ) throws -> [UUID: [Serving]] {
         let never: SQL = "false"
-        let hasPrice: SQL = "s.amount_kopecks > 0"
-        let stands: SQL = "not \(isRefunded)"
         let refunded: SQL = withRefunded ? isRefunded : never
-        let counts: SQL = withRefunded ? hasPrice : stands
+        let counts: SQL = withRefunded ? "\(isPaidMeal) and s.amount_kopecks > 0" : stands
         let found = try transaction.records(
             """
             select s.id, s.person_id, s.meal, s.items, s.sold_at, case when s.class_id is null then s.till_name end as till,
                 \(refunded) as was_refunded, \(refundedMeals) as refunded_meals
             from \(sales(of: children, on: day))
-            where \(isPaidMeal) and \(counts)
+            where \(counts)
             union all
             select c.id, c.person_id, c.meal, c.items, c.sold_at, c.till_name, false, array[]::text[]
             from unnest(\(Set(children).sorted())) as child (id)
@@ -79,10 +77,13 @@ struct Serving: Sendable, Equatable {
         return """
             (exists (
                 select from sale s
-                where \(isSameMeal) and \(isPaidMeal) and not \(isRefunded) and \(other).meal <> all(\(refundedMeals)) offset 0)
+                where \(isSameMeal) and \(stands) and \(other).meal <> all(\(refundedMeals)) offset 0)
             or exists (select from cash_sale s where \(isSameMeal) and s.undone_at is null offset 0))
             """
     }
+
+    /// The condition that the sale `s` has a serving.
+    static let stands: SQL = "\(isPaidMeal) and not \(isRefunded)"
 
     /// The condition that the sale `s` has a meal, and is paid or may still be.
     private static let isPaidMeal: SQL = """
@@ -102,7 +103,7 @@ struct Serving: Sendable, Equatable {
     }
 
     /// An array of the meals of the sale `s` whose lines were refunded in full.
-    private static let refundedMeals: SQL = """
+    static let refundedMeals: SQL = """
         array(
             select sold.portions ->> 'meal'
             from jsonb_array_elements(s.portions) with ordinality as sold (portions, place)
