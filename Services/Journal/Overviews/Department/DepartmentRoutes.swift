@@ -16,5 +16,6 @@ package enum DepartmentRoutes {
         book.file("/journal/municipalities/{municipality}/today.xlsx", .seeDepartment, about: town, holding: .noNames) { visit in
             try await database.read { try TownAttendance(for: visit, in: $0) }.file(visit)
         }
+        SchoolAttendance.add(to: &book)
     }
 }

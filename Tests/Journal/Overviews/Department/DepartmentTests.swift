@@ -130,6 +130,32 @@ struct DepartmentTests: ClassChangeSuite {
         }
     }
 
+    @Test("CT-1, CT-2: the API hides a few ill pupils, has no zero for what is unknown, and no other town's school")
+    func api() async throws {
+        try await openTown()
+        let known: AttendanceCount = AttendanceCount(pupils: 40, expected: 40, recorded: 40, present: 30, ill: 3)
+        let counts: [(school: UUID, date: Int, count: AttendanceCount)] = [
+            (school.school, 16, known), (school.school, 17, known), (lyceum, 18, AttendanceCount(pupils: 9, expected: 9, ill: 1)),
+            (lyceum, 19, AttendanceCount()), (.v7(), 19, known), (school.school, 20, known),
+        ]
+        try await school.database.transaction { [self] tx in
+            for one in counts {
+                try StoredAttendance(school: one.school, day: day(one.date), count: one.count, countedAt: School.noon).save(in: tx)
+            }
+        }
+        try await school.serve { [self] client in
+            struct Listed: Decodable, Equatable {
+                let expected: Int
+                let present: Int?
+                let illAtLeast: Int?
+                let illAtMost: Int?
+            }
+            let program: APIProgram = try await APIProgram(client, school.database, scopes: ["town"], at: [town])
+            let rows: [Listed] = try await program.rows("/journal/api/v1/municipalities/\(town.text)/attendance", during: day(17)...day(19))
+            expectEqual(rows.map { [$0.expected, $0.present, $0.illAtLeast, $0.illAtMost] }, [[40, 30, 1, 4], [9, nil, nil, nil]])
+        }
+    }
+
     @Test("CT-2: a note makes the day known to neither the head nor the officer, unless everybody has one") func notes() async throws {
         try await openTown()
         try await school.serve { [self] client in

@@ -43,16 +43,20 @@ enum PupilEntries {
             """
     }
 
-    /// `attendance` of those who were absent or late, each row with its `lesson`. Lessons that do not count are left out.
-    /// So are the class's lessons in a subject that the pupil took elsewhere or not at all (HM-8).
+    /// The condition that the row `attendance` counts: its `lesson` does, and is not in a subject that the pupil took elsewhere or not
+    /// at all (HM-8).
+    static let countsAsAbsence: SQL = """
+        \(counts(for: "attendance.person_id")) and not exists (
+            select from own_subject apart where apart.person_id = attendance.person_id and apart.subject = lesson.subject
+                and lesson.day between apart.from_on and apart.until_on
+                and apart.group_id is distinct from coalesce(lesson.group_id, lesson.class_id) offset 0)
+        """
+
+    /// `attendance` of those who were absent or late, each row with its `lesson`. Absences that do not count are left out.
     static func absences(of people: [UUID], from: Day, to: Day) -> SQL {
         """
         (select * from attendance where person_id = any(\(people)) and lesson_day between \(from) and \(to) and state <> 'present') attendance
-        cross join lateral (
-            select * from lesson where id = attendance.lesson_id and \(counts(for: "attendance.person_id")) and not exists (
-                select from own_subject apart where apart.person_id = attendance.person_id and apart.subject = lesson.subject
-                    and lesson.day between apart.from_on and apart.until_on
-                    and apart.group_id is distinct from coalesce(lesson.group_id, lesson.class_id) offset 0) offset 0) lesson
+        cross join lateral (select * from lesson where id = attendance.lesson_id and \(countsAsAbsence) offset 0) lesson
         """
     }
 }
