@@ -13,7 +13,7 @@ struct TillEntitlement: Sendable {
     init(of child: UUID, at school: UUID, on day: Day, in tx: borrowing Transaction) throws {
         let rows: [(coverage: Coverage?, wish: MealOrders.Wish?)] = try tx.records(
             """
-            select wish.*, c.grade, c.id, c.meals, c.is_by_grade, c.rate, c.paid
+            select wish.*, c.grade, c.id, c.meals, c.is_by_grade, c.rate, c.budget, c.paid
             from (\(MealOrders.rows(of: [child], at: [school], on: day))) wish
             full join (select row_number() over () as place, * from (\(Coverage.rows(of: [child], at: school, on: day))) held) c on false
             order by c.place
