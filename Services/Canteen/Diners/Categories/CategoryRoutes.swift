@@ -16,10 +16,10 @@ struct CategoryRoutes {
         let form = CategoryForm(database: database, outbox: outbox)
         let documents = DocumentForm(database: database, outbox: outbox)
         let school = RouteSubject.school(parameter: "school")
-        book.page("/canteen/categories", .keepMealCategories, about: .anySchool) {
+        book.page("/canteen/categories", .keepMealCategories, about: .anySchool, inputs: Input.saved) {
             try await CategoriesPage(for: $0, school: nil, database)
         }
-        book.page("/canteen/schools/{school}/categories", .keepMealCategories, about: school) {
+        book.page("/canteen/schools/{school}/categories", .keepMealCategories, about: school, inputs: Input.saved) {
             try await CategoriesPage(for: $0, school: $0.uuid("school"), database)
         }
         book.form(
