@@ -56,7 +56,7 @@ PAGES = {
                    "/ledger/schools/{school}/paying-in/terms", "/ledger/schools/{school}/paying-in/details",
                    "/ledger/schools/{school}/cash", "/ledger/schools/{school}/holders/desk",
                    "/ledger/schools/{school}/card-differences", "/ledger/desk/debts", "/ledger/desk/auto-top-ups",
-                   "/ledger/desk/bank"],
+                   "/ledger/desk/bank", "/ledger/desk/schools"],
     "cashier": ["/", "/canteen/till", "/canteen/till?cash=1", "/canteen/till/shift", "/canteen/till/day", "/ledger/refunds"],
     "kitchen": ["/", "/canteen/kitchen", "/canteen/kitchen/portions", "/canteen/kitchen/day", "/canteen/complaints"],
     "guard": ["/", "/access/inside", "/access/schools/{school}/cards", "/access/schools/{school}/cards?class={class}",

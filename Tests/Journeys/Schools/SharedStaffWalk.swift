@@ -16,8 +16,8 @@ struct SharedStaffWalk {
         let text: String
     }
 
-    /// The pages that are the user's own, and so are about all his schools: his tests, and what waits for him.
-    private static let personal: [String] = ["/journal/quizzes", "/notifier/decisions"]
+    /// The pages that are the user's own, and so are about all his schools: his tests, what waits for him, and the table of them.
+    private static let personal: [String] = ["/journal/quizzes", "/notifier/decisions", "/ledger/desk/schools"]
 
     let client: TestClient
     let schools: NeighbourSchools

@@ -38,7 +38,7 @@ extension DebtsPage {
     init(for visit: Visit, _ database: Database) async throws {
         let asked = AccountSearch(for: visit)
         let rows = LatestRows(for: visit)
-        let all: [Debt] = try await database.read { try Self.debts(for: visit, in: $0) }
+        let all: [Debt] = try await database.read { try Self.debts(at: $0.deskSchools(of: visit.viewer), now: visit.now, in: $0) }
         let found: [Debt] = all.filter { asked.keeps(number: $0.account.number, pupilCode: $0.account.pupilCode) }
         title = visit.tr("Accounts in debt")
         summary = all.isEmpty ? nil : visit.tr("Accounts: %@. Owed in all: %@.", all.count, visit.money(all.map(\.total).total))
@@ -49,8 +49,12 @@ extension DebtsPage {
         }
     }
 
-    private static func debts(for visit: Visit, in tx: borrowing Transaction) throws -> [Debt] {
-        let schools: [UUID] = try tx.deskSchools(of: visit.viewer)
+    /// Returns what the accounts of each school owe in all. A school without debts has no entry.
+    static func totals(at schools: [UUID], now: Date, in tx: borrowing Transaction) throws -> [UUID: Money] {
+        Dictionary(try debts(at: schools, now: now, in: tx).map { ($0.account.schoolID, $0.total) }, uniquingKeysWith: +)
+    }
+
+    private static func debts(at schools: [UUID], now: Date, in tx: borrowing Transaction) throws -> [Debt] {
         let rows: [(UUID, JSON<[UnpaidDue]>)] = try tx.rows(
             """
             select m.person_id, owed.dues from meals_account m
@@ -59,7 +63,7 @@ extension DebtsPage {
             """, as: UUID.self, JSON<[UnpaidDue]>.self)
         let dues: [UUID: [UnpaidDue]] = Dictionary(rows.map { ($0.0, $0.1.value) }) { $1 }
         let pupils: [UUID: ChildRecord] = Dictionary(try Directory.children(rows.map(\.0), in: tx).map { ($0.id, $0) }) { $1 }
-        let debts: [Debt] = try tx.accounts(.children(rows.map(\.0)), at: visit.now).map { account in
+        let debts: [Debt] = try tx.accounts(.children(rows.map(\.0)), at: now).map { account in
             Debt(
                 account: account, className: pupils[account.personID]?.className?.text,
                 dues: dues[account.personID, default: []].filter { $0.isOwed(on: account.today) })

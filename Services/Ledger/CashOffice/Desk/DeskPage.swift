@@ -40,6 +40,7 @@ struct DeskPage: Page {
     struct Queues: Sendable {
         var lines: [WaitingLine] = []
         var bankVerdicts: [String] = []
+        var allSchools: String?
     }
 
     static let template = "desk/show"
@@ -81,6 +82,8 @@ struct DeskPage: Page {
     var waiting: [WaitingLine] = []
     /// Whether the bank agrees, for each school that loads statements.
     var bankVerdicts: [String] = []
+    /// The address of the table of the reader's schools; nil if she has only one.
+    var allSchools: String?
 }
 
 extension DeskPage {
@@ -138,7 +141,8 @@ extension DeskPage {
             allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit),
             loadPath: read.school.map { ListDoor.registers.address(of: $0) },
             cashPath: read.school.map { Routes.address("/ledger/schools/{school}/cash", $0) },
-            cashText: read.taken.inDesk.map { visit.money($0) }, waiting: read.waiting.lines, bankVerdicts: read.waiting.bankVerdicts)
+            cashText: read.taken.inDesk.map { visit.money($0) }, waiting: read.waiting.lines, bankVerdicts: read.waiting.bankVerdicts,
+            allSchools: read.waiting.allSchools)
     }
 
     private static func formAddress(of account: Account) -> String? {

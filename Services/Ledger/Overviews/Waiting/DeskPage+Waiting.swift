@@ -32,6 +32,6 @@ extension DeskPage {
                 }
             }
         }
-        return Queues(lines: lines, bankVerdicts: verdicts)
+        return Queues(lines: lines, bankVerdicts: verdicts, allSchools: all.count > 1 ? AccountantsSchoolsPage.address : nil)
     }
 }
