@@ -198,6 +198,7 @@ struct ListPage: Page {
     let names: UnclearNames.Question?
     /// The question about classes, birth dates and sexes that the pupils' rows lack.
     var missing: MissingCells.Question?
+    var further: FurtherImports?
     /// Whether the reader's menu may be from before the school had classes.
     let hasOldMenu: Bool
     let mayInvite: Bool

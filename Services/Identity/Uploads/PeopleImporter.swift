@@ -91,6 +91,9 @@ struct PeopleImporter: TableImporter {
             page.missing = MissingCells(in: roster, refusing: tried.report.badLines)
                 .question(sentTo: address, isOwn ? form : FormRenderer(for: visit, typed: nil), visit)
         }
+        if !roster.pupils.isEmpty, !upload.isOfNewcomers {
+            page.further = try await FurtherImports(after: upload, of: school.id, visit, database)
+        }
         return page
     }
 

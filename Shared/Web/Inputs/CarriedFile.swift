@@ -17,8 +17,12 @@ public struct CarriedFile: Encodable, Sendable, Equatable {
     public init(_ file: FormFile) { value = "\(file.content.base64EncodedString()) \(file.name)" }
 
     /// Returns the file that a form carries; nil if it has none, or a damaged one.
-    public static func file(in form: Form) -> FormFile? {
-        let parts: [Substring.UTF8View] = (form[definition.name] ?? "").utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
+    ///
+    /// It does not count as reading a field, so any request may be searched.
+    public static func file(in form: Form) -> FormFile? { file(from: form.values[definition.name]?.first) }
+
+    static func file(from value: String?) -> FormFile? {
+        let parts: [Substring.UTF8View] = (value ?? "").utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
         guard parts.count == 2, let content: Data = Data(base64Encoded: Data(parts[0])), !content.isEmpty else { return nil }
         return FormFile(name: String(decoding: parts[1], as: UTF8.self), content: content)
     }

@@ -14,7 +14,7 @@ struct PastedCells: Encodable, Sendable, Equatable {
     ///
     /// Tabs at the ends are empty cells, so none is trimmed.
     static func files(besides chosen: [FormFile], in reader: FormReader) throws(InputError) -> [FormFile] {
-        if chosen.isEmpty, let carried: FormFile = CarriedFile.file(in: reader.form) { return [carried] }
+        if let carried: FormFile = CarriedFile.file(from: reader.form[CarriedFile.definition.name]), chosen.isEmpty { return [carried] }
         guard let text: String = reader.form[definition.name], !text.allSatisfy(\.isWhitespace) else { return chosen }
         guard chosen.isEmpty else { throw InputError(.tr("There is a file and a pasted list too. Leave one of them.")) }
         return [FormFile(name: reader.visit.tr("pasted list") + ".txt", content: Data(text.utf8))]
