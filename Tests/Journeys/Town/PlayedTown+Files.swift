@@ -27,11 +27,14 @@ extension PlayedTown {
         try await save("/ledger/\(town)/month?month=\(own)", by: officer, as: "town/month.json")
         try await save("/ledger/\(town)/month?month=\(next)", by: officer, as: "town/next-month.json")
         try await save("/canteen/\(town)/coverage?month=\(own)", by: officer, as: "town/coverage.json")
+        let neighbour: String = "/ledger/municipalities/\(id("neighbour").text)/month?month=\(own)"
+        try await save(neighbour, by: office("neighbour"), as: "neighbour/month.json")
         for caterer in TownPlan.caterers {
             let (path, manager): (String, Browser) = ("/ledger/caterers/\(id(caterer).text)", try await office(caterer))
             try await save("\(path)/acts", by: manager, as: "\(caterer)/debts.json")
             for (number, school) in TownPlan.schools.enumerated() {
-                guard let place = school.caterers.firstIndex(of: caterer), let contract = contracts[number]?[place] else { continue }
+                guard let place = school.caterers.firstIndex(of: caterer) else { continue }
+                let contract: UUID = try await contracts(at: number)[place]
                 let (query, name): (String, String) = ("contract-id=\(contract.text)", "\(caterer)/\(school.name)")
                 try await save("\(path)/contract?\(query)", by: manager, as: "\(name)-contract.json")
                 try await save("\(path)/act?\(query)&month=\(own)", by: manager, as: "\(name)-act.json")
@@ -60,13 +63,16 @@ extension PlayedTown {
         }
     }
 
-    /// Saves what no export holds: admissions, the accountants' decisions, standing orders and the notes of illness.
+    /// Saves what no export holds: admissions, moves, closings, the accountants' decisions, standing orders and the notes of illness.
     func saveStory() throws {
-        let schools: [[String: Any]] = TownPlan.schools.map { school in
+        let schools: [[String: Any]] = TownPlan.schools.enumerated().map { number, school in
             let terms: [[String]] = plan.terms(at: school).map { [$0.caterer, $0.first.iso, $0.last?.iso ?? ""] }
+            let changes: [[String]] = [.caterer(school: number), .municipality(school: number), .closing(school: number)].map { subject in
+                plan.planned(subject).map { [$0.entered.iso, $0.from.iso] } ?? []
+            }
             return [
                 "name": school.name, "caterers": terms, "closes": school.traits.contains(.closes),
-                "recounts": school.traits.contains(.recounts),
+                "recounts": school.traits.contains(.recounts), "replacement": changes[0], "move": changes[1], "closing": changes[2],
             ]
         }
         let orders: [[String]] = plan.pupils.flatMap { pupil -> [[String]] in

@@ -17,6 +17,7 @@ import Testing
 extension PlayedTown {
     func play(_ day: Day) async throws {
         setClock(day, 6, 30)
+        if try await DuePlacements(context: jobs(of: "identity")).round(at: now) > 0 { try await carry() }
         try await recordIllness(on: day, isInTime: true)
         setClock(day, 8, 10)
         try await recordIllness(on: day, isInTime: false)
@@ -30,6 +31,8 @@ extension PlayedTown {
         }
         setClock(day, 14)
         try await confirmMeals(on: day)
+        setClock(day, 15)
+        for change in plan.changes where change.entered == day { try await enter(change) }
         if day + 1 == plan.move { try await transfer() }
     }
 
@@ -46,7 +49,7 @@ extension PlayedTown {
                 try await desk.submit("\(ledger)/month/signers", signers)
                 try await desk.submit("\(ledger)/month/closing", ["month": month(of: plan.first)])
             }
-            for (place, contract) in (contracts[number] ?? []).enumerated() {
+            for (place, contract) in try await contracts(at: number).enumerated() {
                 // A first contract is paid for its act, and a second one gets an advance.
                 let payment: [String: String] = [
                     "id": UUID.v7().text, "amount": "\(100 + 10 * number + place)", "day": today.iso, "number": "\(place + 1)",
@@ -56,13 +59,9 @@ extension PlayedTown {
             }
             try await save(address("canteen", number) + "/export.zip", by: director(number), as: "\(school.name)/canteen-before.zip")
         }
-        try await office("town").submit("\(categoryAddress)/rates", ["rate": "85,50", "rate-from": (plan.first + 2).iso])
-        // Ledger's consumer reads the real clock, by which the month has not begun.
-        for body in try await take(MealCategoryChanged.name, from: "canteen") {
-            let heard: Received<MealCategoryChanged> = try Envelope.decode(body, as: MealCategoryChanged.self, with: EventCoding.decoder)
-            try await portal.at("ledger") { [now] tx, _ in try WhenRightsChange.react(to: heard, in: tx, at: now) }
-        }
-        try await carry()
+        let rate: [String: String] = ["rate": "85,50", "rate-from": (plan.first + 2).iso]
+        try await office("town").submit(categoryAddress(TownPlan.primaryCategory) + "/rates", rate)
+        try await tellCategories()
         for (number, school) in TownPlan.schools.enumerated() where school.traits.contains(.recounts) {
             try await accountant(number).applyProposedRecount(at: address("ledger", number) + "/recount", reason: "Новая ставка")
         }
@@ -74,8 +73,21 @@ extension PlayedTown {
 
     func month(of day: Day) -> String { String(day.iso.prefix(7)) }
 
+    /// Delivers what has been said, and changed categories on the pages' clock: by the real one, the month has not begun.
+    func tellCategories() async throws {
+        for body in try await take(MealCategoryChanged.name, from: "canteen") {
+            let heard: Received<MealCategoryChanged> = try Envelope.decode(body, as: MealCategoryChanged.self, with: EventCoding.decoder)
+            try await portal.at("ledger") { [now] tx, _ in try WhenRightsChange.react(to: heard, in: tx, at: now) }
+        }
+        try await carry()
+    }
+
+    private func workingClasses(on day: Day) -> [(offset: Int, element: TownPlan.Class)] {
+        TownPlan.classes.enumerated().filter { plan.isWorking($0.element.school, on: day) }
+    }
+
     private func recordIllness(on day: Day, isInTime: Bool) async throws {
-        for (home, own) in TownPlan.classes.enumerated() where TownPlan.schools[own.school].isTeaching {
+        for (home, own) in workingClasses(on: day) where TownPlan.schools[own.school].isTeaching {
             let ill: [Int] = plan.members(of: home, on: day).filter { plan.presence[day]?[$0] == .ill(isInTime: isInTime) }
             guard !ill.isEmpty else { continue }
             let ticks: [String: String] = DaySchool.field("pupil", texts: ill.map { id(pupil: $0).text })
@@ -88,7 +100,9 @@ extension PlayedTown {
         let now: Date = now
         let arrivals: [RecordReadings.Arrival] = try plan.pupils.indices.compactMap { pupil in
             let school: Int = TownPlan.classes[plan.home(of: pupil, on: day)].school
-            guard TownPlan.schools[school].hasGates, case .comes? = plan.presence[day]?[pupil] else { return nil }
+            guard TownPlan.schools[school].hasGates, plan.isWorking(school, on: day), case .comes? = plan.presence[day]?[pupil] else {
+                return nil
+            }
             let card: String = Self.card(of: pupil)
             let reading: Reading = Reading(
                 device: "hall\(school)", key: "\(pupil) \(day)", deviceTime: now, card: try CardNumber(card), cardText: card,
@@ -101,7 +115,7 @@ extension PlayedTown {
     }
 
     private func confirmMeals(on day: Day) async throws {
-        for (home, own) in TownPlan.classes.enumerated() where TownPlan.schools[own.school].isFeeding && plan.hasMenu(own.school, on: day) {
+        for (home, own) in workingClasses(on: day) where TownPlan.schools[own.school].isFeeding && plan.hasMenu(own.school, on: day) {
             let hungry: [Int] = plan.members(of: home, on: day).filter { plan.presence[day]?[$0] == .comes(eats: true) }
             let meals: [(MealKind, [Int])] = [
                 (.breakfast, hungry.filter { plan.pupils[$0].hasBreakfast }), (.lunch, hungry.filter { plan.pupils[$0].hasLunch }),
@@ -136,7 +150,7 @@ extension PlayedTown {
     }
 
     /// Delivers what has been said. Ledger decides charges on the pages' clock, because it books no meal on a day that lies ahead.
-    private func carry() async throws {
+    func carry() async throws {
         let charges: [Received<Charge>] = try await take(Charge.name, from: "canteen").map {
             try Envelope.decode($0, as: Charge.self, with: EventCoding.decoder)
         }

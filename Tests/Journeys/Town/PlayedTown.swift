@@ -26,13 +26,10 @@ struct PlayedTown: Sendable {
     let folder: URL
     /// People by their numbers in the roster, organisations by their codes or names, and classes by their letters.
     private var ids: [String: UUID] = [:]
-    /// The contracts of each school, in the order of its caterers.
-    private(set) var contracts: [Int: [UUID]] = [:]
     private let clock: DaySchool.Clock
 
     var now: Date { clock.now.withLock { $0 } }
     var town: String { "municipalities/\(id("town").text)" }
-    var categoryAddress: String { "/canteen/\(town)/categories/\(id(TownPlan.primaryCategory).text)" }
 
     static func with(_ plan: TownPlan, in folder: URL, _ story: @escaping @Sendable (PlayedTown) async throws -> Void) async throws {
         let clock: DaySchool.Clock = DaySchool.Clock()
@@ -55,7 +52,9 @@ struct PlayedTown: Sendable {
         try await portal.carry()
         for (number, school) in TownPlan.schools.enumerated() where school.isFeeding {
             try await openKitchen(at: number)
-            contracts[number] = try await signContracts(at: number)
+            for (place, term) in plan.firstTerms(at: number).enumerated() {
+                try await signContract(with: term.caterer, at: number, from: place == 0 ? nil : term.first)
+            }
         }
         try await portal.carry()
     }
@@ -68,9 +67,11 @@ struct PlayedTown: Sendable {
     /// Returns the address of a school in a service.
     func address(_ service: String, _ school: Int) -> String { "/\(service)/schools/\(id(school: school).text)" }
 
+    func categoryAddress(_ title: String) -> String { "/canteen/\(town)/categories/\(id(title).text)" }
+
     func director(_ school: Int) async throws -> Browser { try await portal.browser(of: id("D\(school)")) }
     func accountant(_ school: Int) async throws -> Browser { try await portal.browser(of: id("A\(school)")) }
-    /// Returns the officer for «town», and a caterer's manager for his name.
+    /// Returns the officer for «town» and «neighbour», and a caterer's manager for his name.
     func office(_ organisation: String) async throws -> Browser { try await portal.browser(of: id("head of \(organisation)")) }
 
     /// Sets the pages' clock to a time in Moscow.
@@ -115,30 +116,34 @@ struct PlayedTown: Sendable {
         ]
     }
 
-    /// Founds the municipality and the caterers. The municipality's first person becomes its education officer too.
+    /// Founds two municipalities and the caterers. A municipality's first person becomes its education officer too.
     private mutating func foundPartners() async throws {
         let identity: SixServices.Member = portal.six.member("identity")
-        for (number, name) in (["town"] + TownPlan.caterers).enumerated() {
+        let towns: [String] = ["town", "neighbour"]
+        for (number, name) in (towns + TownPlan.caterers).enumerated() {
+            let isTown: Bool = towns.contains(name)
             let found: FoundSchool = FoundSchool(
-                code: "partner\(number)", name: name, zone: .moscow, curator: PersonName(surname: "Блинова", given: "Вера"),
-                gender: .female, now: Date(), isMunicipality: number == 0, isCaterer: number > 0)
+                code: isTown ? name : "caterer\(number)", name: name, zone: .moscow, curator: PersonName(surname: "Блинова", given: "Вера"),
+                gender: .female, now: Date(), isMunicipality: isTown, isCaterer: !isTown)
             let (organisation, head): (UUID, UUID) = try await identity.database.transaction { try found.run(in: $0, identity.outbox) }
             ids[name] = organisation
             ids["head of \(name)"] = head
         }
-        let (town, officer): (UUID, UUID) = (id("town"), id("head of town"))
+        let officers: [(town: UUID, person: UUID)] = towns.map { (id($0), id("head of \($0)")) }
         try await portal.at("identity") { tx, outbox in
-            try tx.execute(
-                """
-                insert into role_held (id, person_id, school_id, role)
-                values (\(UUID.v7()), \(officer), \(town), \(Role.educationOfficer.rawValue))
-                """)
-            try RightsOf.changed([officer], in: tx, outbox)
-            try PlaceSchools(schools: TownPlan.schools.indices.map { "school\($0)" }, municipality: "partner0", now: Date())
+            for officer in officers {
+                try tx.execute(
+                    """
+                    insert into role_held (id, person_id, school_id, role)
+                    values (\(UUID.v7()), \(officer.person), \(officer.town), \(Role.educationOfficer.rawValue))
+                    """)
+            }
+            try RightsOf.changed(Set(officers.map(\.person)), in: tx, outbox)
+            try PlaceSchools(schools: TownPlan.schools.indices.map { "school\($0)" }, municipality: "town", now: Date())
                 .run(in: tx, outbox)
         }
-        for (number, school) in TownPlan.schools.enumerated() {
-            for term in plan.terms(at: school) {
+        for number in TownPlan.schools.indices {
+            for term in plan.firstTerms(at: number) {
                 let form: [String: String] = ["caterer": id(term.caterer).text, "first": term.first.iso, "last": term.last?.iso ?? ""]
                 try await director(number).submit(address("identity", number) + "/admissions", form)
             }
@@ -153,9 +158,10 @@ struct PlayedTown: Sendable {
             "rate": "70",
         ]
         let poor: [String: String] = [
-            "title": TownPlan.townCategory, "kind": "document", "grade-from": "5", "grade-to": "11", "budget": "regional", "rate": "120",
+            "title": TownPlan.townCategory, "kind": "document", "grade-from": "5", "grade-to": "11", "meal": "lunch", "budget": "regional",
+            "rate": "120",
         ]
-        for form in [primary, poor.merging(DaySchool.field("meal", texts: ["breakfast", "lunch"])) { $1 }] {
+        for form in [primary, poor] {
             let whole: [String: String] = form.merging(["id": UUID.v7().text, "rate-from": plan.first.iso]) { $1 }
             let address: String = try await office("town").submit("/canteen/\(town)/categories", whole)
             ids[form["title"] ?? ""] = UUID(uuidString: String(address.suffix(36)))
@@ -264,24 +270,31 @@ struct PlayedTown: Sendable {
         try await portal.at("canteen") { tx, _ in try order.run(in: tx, at: now) }
     }
 
-    /// The accountant enters a contract with each caterer, and the director links it to him.
-    private func signContracts(at school: Int) async throws -> [UUID] {
+    /// The accountant enters a contract. The director links the first one, and a later one is linked by her form.
+    ///
+    /// - Parameter day: the first day of a later contract; nil for the first contract.
+    func signContract(with caterer: String, at school: Int, from day: Day?) async throws {
         let supplier: String = address("ledger", school) + "/supplier"
-        var signed: [UUID] = []
-        for term in plan.terms(at: TownPlan.schools[school]) {
-            var form: [String: String] = [
-                "side": "supplier", "name": "ООО «\(term.caterer)»", "inn": term.caterer == "Щи" ? "7707083893" : "0001000010",
-                "kpp": "770701001", "account": "40702810938000012345", "bank": "ПАО Сбербанк", "city": "г. Москва", "bic": "044525225",
-                "correspondent": "30101810400000000225", "contract": "№ \(signed.count + 1)", "vat": "", "signer": "Пирогов П. П.",
-            ]
-            if !signed.isEmpty { form["starts"] = term.first.iso }
-            try await accountant(school).submit(supplier + (signed.isEmpty ? "/details" : "/contracts"), form)
-            let listed: [[String: Any]]? = try await director(school).json("\(supplier)/caterers")["contracts"] as? [[String: Any]]
-            let written: String = listed?.first?["id"] as? String ?? ""
-            let newest: UUID = try #require(UUID(uuidString: written))
-            try await director(school).submit("\(supplier)/caterers", ["contract-id": newest.text, "caterer-id": id(term.caterer).text])
-            signed.append(newest)
+        let link: [String: String] = ["caterer-id": id(caterer).text]
+        var form: [String: String] = [
+            "side": "supplier", "name": "ООО «\(caterer)»", "inn": caterer == "Щи" ? "7707083893" : "0001000010", "kpp": "770701001",
+            "account": "40702810938000012345", "bank": "ПАО Сбербанк", "city": "г. Москва", "bic": "044525225",
+            "correspondent": "30101810400000000225", "contract": day == nil ? "№ 1" : "№ 2", "vat": "", "signer": "Пирогов П. П.",
+        ]
+        if let day {
+            form["starts"] = day.iso
+            try await accountant(school).submit("\(supplier)/contracts", form.merging(link) { $1 })
+        } else {
+            try await accountant(school).submit("\(supplier)/details", form)
+            let signed: [UUID] = try await contracts(at: school)
+            try await director(school).submit("\(supplier)/caterers", link.merging(["contract-id": signed[0].text]) { $1 })
         }
-        return signed
+    }
+
+    /// Returns a school's contracts, in the order of its caterers.
+    func contracts(at school: Int) async throws -> [UUID] {
+        guard !TownPlan.schools[school].caterers.isEmpty else { return [] }
+        let place: UUID = id(school: school)
+        return try await portal.six.member("ledger").database.read { try SupplyTerms(of: place, in: $0).contracts.map(\.id) }
     }
 }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("A month in a town of ten schools and two caterers", .serialized) struct TownJourneyTests {
     @Test(
-        "CT-1, CT-2, CT-3, CT-4, CT-5, CT-6: the figures of the department and the caterers equal a recount from the schools' exports",
+        "CT-1, CT-2, CT-3, CT-4, CT-5, CT-6: dated changes leave earlier days alone, and all figures equal a recount from the exports",
         arguments: Seeds.of(0..<4, atLeast: 1))
     func month(seed: Int) async throws {
         var dice: SeededGenerator = SeededGenerator(seed: 12000 + seed)

@@ -50,6 +50,23 @@ struct TownPlan: Sendable {
         case missing, inQuarantine
     }
 
+    /// Something that is entered on one evening, and holds from a later or an earlier day.
+    struct Change: Sendable {
+        enum Subject: Sendable, Equatable {
+            /// The meals and the budget of `townCategory`.
+            case terms(meals: [String], budget: String)
+            /// The school's second caterer replaces the first.
+            case caterer(school: Int)
+            /// The school moves to the neighbouring town.
+            case municipality(school: Int)
+            case closing(school: Int)
+        }
+
+        let subject: Subject
+        let entered: Day
+        let from: Day
+    }
+
     static let caterers: [String] = ["Щи", "Каша"]
     static let schools: [School] = [
         School(name: "Лесная", sizes: [(2, 3), (6, 7), (10, 1)], caterers: ["Щи", "Каша"], traits: [.closes, .recounts]),
@@ -95,6 +112,25 @@ struct TownPlan: Sendable {
     /// The days on which the officer and the caterers read their first pages.
     var mornings: [Day] { [change - 3, change + 7] + schoolDays.suffix(1) }
 
+    /// The month's changes in the order of their entry. Each kind is entered once ahead, and once dated back.
+    var changes: [Change] {
+        let both: [String] = ["breakfast", "lunch"]
+        let planned: [(subject: Change.Subject, entered: Int, from: Int)] = [
+            (.caterer(school: 2), -4, 0), (.caterer(school: 3), 1, 0), (.terms(meals: both, budget: "regional"), 1, 7),
+            (.municipality(school: 3), 2, 9), (.closing(school: 7), 3, 9), (.closing(school: 8), 7, 3),
+            (.terms(meals: both, budget: "regional"), 8, 3), (.terms(meals: both, budget: "municipal"), 9, 4),
+            (.terms(meals: both, budget: "federal"), 9, 10), (.municipality(school: 5), 10, 4),
+        ]
+        return planned.map { Change(subject: $0.subject, entered: change + $0.entered, from: change + $0.from) }
+    }
+
+    func planned(_ subject: Change.Subject) -> Change? { changes.first { $0.subject == subject } }
+
+    /// A school works until it is closed and knows of it.
+    func isWorking(_ school: Int, on day: Day) -> Bool {
+        planned(.closing(school: school)).map { day < $0.from || day <= $0.entered } ?? true
+    }
+
     /// Draws a coming month that has no public holiday on a day whose portions are read.
     init(after today: Day, using dice: inout SeededGenerator) {
         var first: Day = today + 7
@@ -125,6 +161,12 @@ struct TownPlan: Sendable {
         school.caterers.enumerated().map { place, caterer in
             (caterer, place == 0 ? first - 30 : change, place + 1 < school.caterers.count ? change - 1 : nil)
         }
+    }
+
+    /// Returns the terms that are entered before the month. A caterer who is replaced during it has no last day yet.
+    func firstTerms(at school: Int) -> [(caterer: String, first: Day, last: Day?)] {
+        let all: [(caterer: String, first: Day, last: Day?)] = terms(at: Self.schools[school])
+        return planned(.caterer(school: school)) == nil ? all : all.prefix(1).map { ($0.caterer, $0.first, nil) }
     }
 
     /// The first pupil of a class orders every meal, and in a senior class she has a document.

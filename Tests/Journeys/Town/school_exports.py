@@ -69,6 +69,10 @@ class School:
         self.closes: bool = told["closes"]
         self.recounts: bool = told["recounts"]
         self.caterers: dict[str, list[str]] = {caterer: days for caterer, *days in told["caterers"]}
+        # Each of these changes has the day of its entry and its first day.
+        self.replacement: list[str] = told["replacement"]
+        self.move: list[str] = told["move"]
+        self.closing: list[str] = told["closing"]
         self.has_canteen = (FOLDER / self.name / "canteen.zip").exists()
         self.has_calendar = bool(self.table("journal", "calendar"))
         self.has_timetable = bool(self.table("journal", "timetable"))
@@ -88,6 +92,19 @@ class School:
         with zipfile.ZipFile(FOLDER / self.name / f"{archive}.zip") as files:
             (found,) = (one for one in files.namelist() if re.fullmatch(name + r"(-\d.*)?\.csv", one))
             return list(csv.DictReader(io.StringIO(files.read(found).decode("utf-8-sig")), delimiter=";"))
+
+    def is_in_town(self, day: str) -> bool:
+        return not self.move or day < self.move[1]
+
+    def is_open(self, day: str, today: str) -> bool:
+        """A change is entered in the evening, so the pages of that day's morning do not know it."""
+        return not self.closing or day < self.closing[1] or today <= self.closing[0]
+
+    def caterer(self, day: str, today: str) -> str | None:
+        """Returns who feeds the school on a day, as it is known today."""
+        if self.replacement and today <= self.replacement[0]:
+            return next(iter(self.caterers))
+        return next((name for name, term in self.caterers.items() if within(day, *term)), None)
 
     def roll(self, day: str) -> dict[str, str]:
         """Returns the class of each pupil of a day. A pupil has come when her stays at other schools have ended."""
