@@ -10,7 +10,7 @@ import sys
 import uvloop
 from table import Row
 
-from . import buffers, clock, jobs, memory, partners, plan, restoring, sizing
+from . import buffers, clock, jobs, memory, plan, restoring, sizing
 from .cast import schools
 from .day import play_day
 from .generation import generate
@@ -72,8 +72,6 @@ def run_city(town: Town, results: Results, alone: buffers.Bills) -> None:
         with results.step("the day"):
             uvloop.run(play_day(town, results))
         plan.say(f"peak memory so far, in MB: {peaks}")
-        with results.step("the department and the caterer"):
-            results.add(*partners.first_pages(town))
         with results.step("dumps"):
             results.add(sizing.dumps(town))
         with results.step("restore"):
