@@ -119,14 +119,15 @@ extension BudgetReport {
             select account_id, category_id, paying_budget as budget, day, max(grade) as grade, sum(amount)::bigint as amount
             from budget_part where school_id = \(school) and month = \(month.first) group by 1, 2, 3, 4 having sum(amount) <> 0
         ) p
-        cross join lateral (
-            select case when count(distinct e.paying_budget) filter (where e.month = \(month.first)) > 1
-                    then sum(e.amount) filter (where e.month < \(month.first) and e.paying_budget = p.budget)
-                    else sum(e.amount) filter (where e.month < \(month.first)) end as amount,
-                max(e.month) filter (where e.month < \(month.first) and e.amount > 0) as paid_in
-            from budget_part e
-            where p.day < \(month.first) and e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id
-        ) earlier)
+        left join lateral (
+            select * from (
+                select case when count(distinct e.paying_budget) filter (where e.month = \(month.first)) > 1
+                        then sum(e.amount) filter (where e.month < \(month.first) and e.paying_budget = p.budget)
+                        else sum(e.amount) filter (where e.month < \(month.first)) end as amount,
+                    max(e.month) filter (where e.month < \(month.first) and e.amount > 0) as paid_in
+                from budget_part e where e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id offset 0
+            ) corrected where p.day < \(month.first) offset 0
+        ) earlier on true)
         """
     }
 }
