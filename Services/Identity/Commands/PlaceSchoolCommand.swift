@@ -35,8 +35,7 @@ struct PlaceSchoolCommand: AsyncParsableCommand {
             let outbox = parts.outbox
             do {
                 return try await parts.database.transaction { transaction in
-                    try command.run(in: transaction, outbox)
-                    return try Self.places(of: command.schools, in: transaction)
+                    try Self.places(of: command.schools, changes: command.run(in: transaction, outbox), in: transaction)
                 }
             } catch let refused as PlaceSchools.Refused {
                 throw ValidationError(refused.description)
@@ -46,7 +45,11 @@ struct PlaceSchoolCommand: AsyncParsableCommand {
     }
 
     /// Returns a line for each named school with its municipalities and their days; for all schools if `codes` is empty.
-    static func places(of codes: [String], in transaction: borrowing Transaction) throws -> [String] {
+    ///
+    /// - Parameter changes: each gets a further line under its school.
+    static func places(
+        of codes: [String], changes: [UUID: [SchoolPlacements.Change]] = [:], in transaction: borrowing Transaction
+    ) throws -> [String] {
         let towns: [UUID: String] = try Dictionary(
             uniqueKeysWithValues: transaction.rows(
                 "select id, name || ' (' || code || ')' from school where is_municipality", as: UUID.self, String.self))
@@ -55,12 +58,17 @@ struct PlaceSchoolCommand: AsyncParsableCommand {
             uniqueKeysWithValues: SchoolPlacements.of(schoolsWhere: chosen, in: transaction).map { ($0.school, $0.all) })
         let schools: [(UUID, String)] = try transaction.rows(
             "select id, name || ' (' || code || ')' from school where \(chosen) order by code", as: UUID.self, String.self)
-        return schools.map { id, name in
+        return schools.flatMap { id, name -> [String] in
             let places: [String] = (placements[id] ?? []).map { one in
                 let words: [String?] = [towns[one.municipalityID], one.first.map { "from \($0.iso)" }, one.last.map { "to \($0.iso)" }]
                 return words.compactMap(\.self).joined(separator: " ")
             }
-            return "\(name): \(places.isEmpty ? "no municipality" : places.joined(separator: "; "))"
+            let moved: [String] = (changes[id] ?? []).map { change in
+                let days: String = change.first.map { "from \($0.iso)" } ?? "of all days"
+                let names: [String] = [change.former, change.new].map { $0.flatMap { towns[$0] } ?? "no municipality" }
+                return "  Its figures \(days) to \(change.last.iso), closed months included, have passed from \(names[0]) to \(names[1])."
+            }
+            return ["\(name): \(places.isEmpty ? "no municipality" : places.joined(separator: "; "))"] + moved
         }
     }
 }

@@ -30,8 +30,10 @@ struct PlaceSchools: Sendable {
 
     /// Places the schools, which replaces whatever was entered for the first day and later ones.
     ///
+    /// - Returns: for each school, the days up to today whose figures have passed to another municipality.
     /// - Throws: ``Refused``, before anything is changed.
-    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
+    @discardableResult
+    func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws -> [UUID: [SchoolPlacements.Change]] {
         var place: UUID?
         if let municipality {
             place = try transaction.first(
@@ -40,11 +42,14 @@ struct PlaceSchools: Sendable {
         }
         let known = try RosterKnown.schools(in: transaction)
         if let unknown = schools.first(where: { known[$0] == nil }) { throw Refused.noSchool(unknown) }
+        var changes: [UUID: [SchoolPlacements.Change]] = [:]
         for school in try SchoolPlacements.of(schoolsWhere: "code = any(\(schools))", locking: true, in: transaction) {
             let placements: [SchoolPlacement] =
                 school.all.isEmpty && from == nil
                 ? SchoolPlacement.undated(place) : school.placing(in: place, from: from ?? school.zone.day(of: now))
             try school.save(placements, at: now, in: transaction, outbox)
+            changes[school.school] = school.changes(to: placements, until: school.zone.day(of: now))
         }
+        return changes
     }
 }

@@ -6,6 +6,15 @@ import Postgres
 
 /// A school's municipalities by days. The column `municipality_id` repeats the present one, which keeps the certificates.
 struct SchoolPlacements: Sendable {
+    /// Days whose figures pass from one municipality to another; nil stands for none.
+    struct Change: Sendable, Equatable {
+        /// Nil for all earlier days.
+        let first: Day?
+        let last: Day
+        let former: UUID?
+        let new: UUID?
+    }
+
     let school: UUID
     let zone: SchoolZone
     /// The municipality that the other services know as the present one.
@@ -41,6 +50,18 @@ struct SchoolPlacements: Sendable {
             guard one.municipalityID == municipality, one.holds(on: day) else { return one }
             return one.first == day ? nil : one.ending(before: day)
         }
+    }
+
+    /// Returns the periods up to a day in which other placements give the school another municipality, the earliest first.
+    func changes(to placements: [SchoolPlacement], until today: Day) -> [Change] {
+        let earliest: Day = Day.range.lowerBound
+        let bounds: [Day] = (all + placements).flatMap { [$0.first, $0.last.map { $0 + 1 }] }.compactMap(\.self)
+        let firsts: [Day] = Set(bounds + [earliest]).filter { $0 <= today }.sorted()
+        return zip(firsts, firsts.dropFirst() + [today + 1]).map { first, next in
+            Change(
+                first: first == earliest ? nil : first, last: next - 1, former: all.municipality(on: first),
+                new: placements.municipality(on: first))
+        }.filter { $0.former != $0.new }
     }
 
     /// Stores placements with the municipality that they give at a moment, and publishes the school. The caller has locked it.

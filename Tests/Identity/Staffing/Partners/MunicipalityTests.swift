@@ -23,10 +23,14 @@ import Testing
         return (id, head)
     }
 
-    private func place(_ codes: [String], in municipality: String?, from: Day? = nil) async throws {
+    /// Returns what the command prints.
+    @discardableResult
+    private func place(_ codes: [String], in municipality: String?, from: Day? = nil) async throws -> [String] {
         let command = PlaceSchools(schools: codes, municipality: municipality, from: from, now: Date())
         let outbox = school.outbox
-        try await school.database.transaction { try command.run(in: $0, outbox) }
+        return try await school.database.transaction { tx in
+            try PlaceSchoolCommand.places(of: codes, changes: command.run(in: tx, outbox), in: tx)
+        }
     }
 
     private func value<T: Sendable>(_ read: @escaping @Sendable (borrowing Transaction) throws -> T?) async throws -> T {
@@ -49,17 +53,19 @@ import Testing
             return [-900, -3, 0, 4, 5].map { known.municipality(on: today + $0) }
         }
         try await place(["demo"], in: "river")
-        try await place(["demo"], in: "lake", from: today + 5)
+        let ahead: [String] = try await place(["demo"], in: "lake", from: today + 5)
         try await expectEqual(towns(), [river, river, river, river, lake])
-        try await expectEqual(
-            school.database.read { try PlaceSchoolCommand.places(of: ["demo"], in: $0) },
+        expectEqual(
+            ahead,
             ["Школа «Набережная» (demo): Речной район (river) to \((today + 4).iso); Речной район (lake) from \((today + 5).iso)"])
         let job: DuePlacements = DuePlacements(context: JobContext(school.database, school.outbox))
         for (days, moved, present) in [(4, 0, river), (5, 1, lake), (5, 0, lake)] {
             try await expectEqual(job.round(at: SchoolZone.moscow.start(of: today + days) + 43_200), moved)
             try await expectEqual(record().registerID, present)
         }
-        try await place(["demo"], in: "lake", from: today - 3)
+        let back: [String] = try await place(["demo"], in: "lake", from: today - 3)
+        let passed: String = "closed months included, have passed from Речной район (river) to Речной район (lake)."
+        expectEqual(Array(back.dropFirst()), ["  Its figures from \((today - 3).iso) to \(today.iso), \(passed)"])
         try await expectEqual(towns(), [river, lake, lake, lake, lake])
         try await place(["demo"], in: nil, from: today + 5)
         try await expectEqual(towns(), [river, lake, lake, lake, nil])
