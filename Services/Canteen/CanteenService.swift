@@ -28,7 +28,10 @@ import Web
         let outbox: Outbox = parts.outbox
         return [
             WhenMealDaysChange.hearing(
-                schoolsChanged: { try FollowAdmissions.run(at: $0, now: Date(), in: $1, $2) },
+                schoolsChanged: { schools, tx, outbox in
+                    try SaveTownCategory.followPlacements(of: schools, in: tx, outbox)
+                    try FollowAdmissions.run(at: schools, now: Date(), in: tx, outbox)
+                },
                 placed: { try WhenRightsOrPlacesChange.follow(pupils: $0, at: Date(), in: $1, outbox) },
                 rightsChanged: { try WhenRightsOrPlacesChange.follow(rightsOf: $0, at: Date(), in: $1, $2) },
                 homeChanged: { try NotedMeals.retell(at: $0, on: $1, now: Date(), in: $2, outbox) }),

@@ -55,26 +55,59 @@ struct SaveTownCategory {
     }
 
     private func updateFollowers(of town: TownCategory, in tx: borrowing Transaction, _ outbox: Outbox) throws {
-        let schools: [SchoolRecord] = try Directory.schools(ofMunicipality: town.municipalityID, in: tx)
-        for link in try TownLink.all(to: [town.id], in: tx) {
-            guard let school = schools.first(where: { $0.id == link.schoolID }) else {
-                // The school has left the municipality, and keeps the category as its own.
-                try TownLink.remove(of: link.categoryID, in: tx)
-                continue
-            }
-            try MealCategory.lock(school.id, in: tx)
-            guard var own = try MealCategory.one(link.categoryID, of: school.id, in: tx) else { continue }
-            if town.terms.isDeleted {
-                try TownLink.remove(of: own.id, in: tx)
-                own.isDeleted = link.isCopy
-            } else {
-                own = town.applied(to: own, by: link, school.placements)
-            }
+        let links: [TownLink] = try TownLink.all(to: [town.id], in: tx)
+        let schools: [SchoolRecord] = try Directory.schools(links.map(\.schoolID), in: tx)
+        for link in links {
+            guard let school = schools.first(where: { $0.id == link.schoolID }) else { continue }
             do {
-                try SaveCategory(category: own).run(in: tx, outbox: outbox)
+                try Self.update(link, at: school, to: town, in: tx, outbox)
             } catch let reason as SaveCategory.Refused {
                 throw RefusedAtSchool(school: school.name, reason: reason)
             }
         }
+    }
+
+    /// Gives the linked categories of changed schools the municipality's rates on the days that are now the municipality's.
+    ///
+    /// A school lacks the rates that were set for days outside its placement, which matters when it returns or its move is cancelled.
+    static func followPlacements(of changed: [UUID], in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        let municipalities: [UUID] = try tx.rows(
+            """
+            select distinct c.municipality_id from town_category c
+            join town_category_link l on l.town_category_id = c.id and l.school_id = any(\(changed)) order by 1
+            """, as: UUID.self)
+        guard !municipalities.isEmpty else { return }
+        for municipality in municipalities { try TownCategory.lock(municipality, in: tx) }
+        let towns: [TownCategory] = try municipalities.flatMap { try TownCategory.all(of: $0, in: tx) }
+        for school in try Directory.schools(changed, in: tx).sorted(by: { $0.id < $1.id }) {
+            try MealCategory.lock(school.id, in: tx)
+            for link in try TownLink.all(to: towns.map(\.id), at: school.id, in: tx) {
+                guard let town = towns.first(where: { $0.id == link.townCategoryID }) else { continue }
+                do {
+                    try update(link, at: school, to: town, in: tx, outbox)
+                } catch is SaveCategory.Refused {
+                    // The category stays the school's own, and its page offers the municipality's.
+                    try TownLink.remove(of: link.categoryID, in: tx)
+                }
+            }
+        }
+    }
+
+    /// A school that has left the municipality gets only the rates of its days there: its title and last day are its own.
+    private static func update(
+        _ link: TownLink, at school: SchoolRecord, to town: TownCategory, in tx: borrowing Transaction, _ outbox: Outbox
+    ) throws {
+        try MealCategory.lock(school.id, in: tx)
+        guard var own = try MealCategory.one(link.categoryID, of: school.id, in: tx) else { return }
+        let isPresent: Bool = school.municipalityID == town.municipalityID
+        if town.terms.isDeleted {
+            try TownLink.remove(of: own.id, in: tx)
+            own.isDeleted = link.isCopy && isPresent
+        } else if isPresent {
+            own = town.applied(to: own, by: link, school.placements)
+        } else {
+            own.rates = town.applied(to: own, by: link, school.placements).rates
+        }
+        try SaveCategory(category: own).run(in: tx, outbox: outbox)
     }
 }
