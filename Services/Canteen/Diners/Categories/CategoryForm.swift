@@ -16,7 +16,7 @@ struct CategoryForm {
     private static let common: any Inputs = inputs.title.and(
         inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, inputs.federal, inputs.regional, inputs.municipal)
     static let making: any Inputs = common.and(inputs.token, inputs.kind, rate.amount, rate.from)
-    static let changing: any Inputs = common.and(inputs.termsFrom, inputs.until)
+    static let changing: any Inputs = common.and(inputs.termsFrom, inputs.shownTerms, inputs.until)
     let database: Database
     let outbox: Outbox
 
@@ -56,7 +56,8 @@ struct CategoryForm {
 
     /// Changes the title and the last day, and the terms from the form's day or else from today.
     ///
-    /// A form that lacks the fields of the percentages leaves them alone.
+    /// A page shows today's terms, which may not be that day's, so only the parts that its user has edited are changed. If he has edited
+    /// none, all hold from that day. A form that lacks the fields of the percentages leaves them alone.
     static func editOfTerms(_ visit: Visit) async throws -> Edit {
         let reader: FormReader = try await visit.formReader()
         let (title, first, last, ticked, budget, from, until) = try reader.read(
@@ -64,13 +65,14 @@ struct CategoryForm {
         let grades = try Self.grades(first, last, visit)
         let day: Day = from ?? visit.today
         let isStated: Bool = inputs.percentages.contains { reader.has($0) }
+        let shown: String? = try reader.read(inputs.shownTerms)
         return { category in
-            var terms: MealTerms = category.terms(on: day)
-            terms.grades = grades
-            terms.meals = try Self.meals(ticked, of: category.kind, visit).map(\.rawValue)
-            terms.budget = budget
-            if isStated { terms.percentages = try Self.percentages(in: reader, of: category.kind, visit) }
-            category.change(to: terms, from: day, today: visit.today)
+            let sent: MealTerms = try MealTerms(
+                grades: grades, meals: Self.meals(ticked, of: category.kind, visit).map(\.rawValue), budget: budget,
+                percentages: Self.percentages(in: reader, of: category.kind, visit))
+            let edited: [MealTerms.Part] = sent.parts(differingFrom: shown ?? "")
+            let parts: [MealTerms.Part] = (edited.isEmpty ? MealTerms.Part.allCases : edited).filter { isStated || $0 != .percentages }
+            category.change(parts, to: sent, from: day, today: visit.today)
             (category.title, category.validUntil) = (title, until)
         }
     }

@@ -19,6 +19,8 @@ struct CategoryInputs: Inputs {
         "terms-from", .tr("New grades, meals and budget hold from"),
         hint: .tr("Earlier days keep their terms. Meals that are charged already go to the accountant's recount.")
     ).within(days: -800...800).optional
+    /// `MealTerms.text` of the terms that the page has shown.
+    let shownTerms: Input<String?> = Input<String>.line("shown-terms", maximumLength: 200).optional
     let federal: Input<Int?> = Self.percentage("percent-federal", .tr("Federal budget, %"))
     let regional: Input<Int?> = Self.percentage("percent-regional", .tr("Regional budget, %"))
     let municipal: Input<Int?> = Self.percentage("percent-municipal", .tr("Municipal budget, %"))
@@ -154,12 +156,14 @@ struct CategoryFields: Encodable, Sendable {
     let budget: Field
     let percentages: [Field]
     let arePercentagesOpen: Bool
+    let shownTerms: String
 
     /// - Parameter today: the day whose terms the fields show.
     init(_ category: MealCategory?, on today: Day, _ form: FormRenderer) {
         let inputs = CategoryForm.inputs
         let terms: MealTerms = category?.terms(on: today) ?? MealTerms(grades: 1...11, meals: [MealKind.lunch.rawValue], budget: .regional)
         let ticked = form.reader.map { $0[inputs.meals] ?? [] } ?? terms.mealKinds
+        shownTerms = terms.text
         name = form.field(inputs.title, category?.title)
         gradeFrom = form.field(inputs.gradeFrom, terms.gradeFrom)
         gradeTo = form.field(inputs.gradeTo, terms.gradeTo)

@@ -31,25 +31,22 @@ struct MealCategory: Sendable, Equatable {
         ([day] + rates.map(\.from).filter { $0 > day }).contains { terms(on: $0).grades.contains(grade) }
     }
 
-    /// Gives it other terms from a day on; the daily sums and all earlier days stay.
+    /// Gives it some parts of other terms from a day on; the other parts, the daily sums and all earlier days stay.
     ///
-    /// A form shows today's terms. What it leaves as it is both today and on that day is not changed on any day.
-    mutating func change(to new: MealTerms, from day: Day, today: Day) {
-        let shown: [MealTerms] = [terms(on: day), terms(on: today)]
-        if let rate = rates.rate(on: day), rate.from < day, shown[0] != new {
-            rates = (rates + [MealRate(from: day, amount: rate.amount, terms: shown[0])]).sorted { $0.from < $1.from }
+    /// A part that already is so both today and on that day is not changed on any day.
+    mutating func change(_ parts: [MealTerms.Part], to new: MealTerms, from day: Day, today: Day) {
+        let former: MealTerms = terms(on: day)
+        let changed: [MealTerms.Part] = parts.filter { part in
+            [former, terms(on: today)].contains { $0.text(of: part) != new.text(of: part) }
         }
-        func apply<Value: Equatable>(_ field: WritableKeyPath<MealTerms, Value>) {
-            guard shown.contains(where: { $0[keyPath: field] != new[keyPath: field] }) else { return }
-            for place in rates.indices where rates[place].from >= day { rates[place].terms?[keyPath: field] = new[keyPath: field] }
+        let isChangedOnDay: Bool = former.taking(changed, from: new) != former
+        if let rate = rates.rate(on: day), rate.from < day, isChangedOnDay {
+            rates = (rates + [MealRate(from: day, amount: rate.amount, terms: former)]).sorted { $0.from < $1.from }
         }
-        apply(\.grades)
-        apply(\.meals)
-        apply(\.budget)
-        apply(\.percentages)
+        for place in rates.indices where rates[place].from >= day { rates[place].terms = rates[place].terms?.taking(changed, from: new) }
         // A change that is moved to an earlier day, or taken back, leaves no rate that repeats the one before it.
         let repeated: [Day] = zip(rates, rates.dropFirst()).filter { $0.amount == $1.amount && $0.terms == $1.terms }.map(\.1.from)
-        if shown[0] != new { rates.removeAll { $0.from >= day && repeated.contains($0.from) } }
+        if isChangedOnDay { rates.removeAll { $0.from >= day && repeated.contains($0.from) } }
     }
 
     /// Returns the events of some categories, each of which says whether the school's municipality has worded its title (CT-1).
@@ -125,6 +122,36 @@ extension MealCategory {
 }
 
 extension MealTerms {
+    /// What a form changes separately.
+    enum Part: CaseIterable {
+        case grades, meals, budget, percentages
+    }
+
+    /// The terms as a form remembers them, to tell later which parts its user has edited.
+    var text: String { Part.allCases.map(text(of:)).joined(separator: " ") }
+
+    func text(of part: Part) -> String {
+        switch part {
+        case .grades: "\(gradeFrom)-\(gradeTo)"
+        case .meals: meals.isEmpty ? "none" : meals.joined(separator: ",")
+        case .budget: budget.rawValue
+        case .percentages: percentages?.all.map(String.init).joined(separator: ",") ?? "none"
+        }
+    }
+
+    /// Returns the parts that differ from those of a `text`.
+    func parts(differingFrom shown: String) -> [Part] {
+        let texts: [String] = shown.components(separatedBy: " ")
+        guard texts.count == Part.allCases.count else { return Part.allCases }
+        return zip(Part.allCases, texts).filter { text(of: $0) != $1 }.map(\.0)
+    }
+
+    func taking(_ parts: [Part], from other: MealTerms) -> MealTerms {
+        MealTerms(
+            grades: (parts.contains(.grades) ? other : self).grades, meals: (parts.contains(.meals) ? other : self).meals,
+            budget: (parts.contains(.budget) ? other : self).budget, percentages: (parts.contains(.percentages) ? other : self).percentages)
+    }
+
     /// The covered meals, in the order of the day; none for children taught at home.
     var mealKinds: [MealKind] { meals.compactMap(MealKind.init) }
 }

@@ -184,6 +184,21 @@ import Testing
         }
     }
 
+    @Test("SM-2: a field that the user has not edited cancels no coming budget") func editedFields() async throws {
+        try await story { _, officer, _ in
+            let sent: [String: String] = form("Обеды", kind: "grade").merging(["grade-to": "11"]) { $1 }
+            let address: String = try await make(sent, by: officer).address
+            _ = try await officer.post(address, sent.merging(["budget": "federal", "terms-from": (today + 5).iso]) { $1 })
+            let shown: String = "1-11 lunch municipal none"
+            try await expect(officer.get(address).body.contains(#"name="shown-terms" value="\#(shown)""#))
+            let edit: [String: String] = ["meal": "breakfast", "terms-from": (today + 6).iso, "shown-terms": shown]
+            for _ in 1...2 { try await expectEqual(officer.post(address, sent.merging(edit) { $1 }).status, .seeOther) }
+            try await expectEqual(covers(on: [today, today + 5, today + 6]), ["lunch municipal", "lunch federal", "breakfast federal"])
+            _ = try await officer.post(address, sent.merging(["terms-from": (today + 5).iso, "shown-terms": shown]) { $1 })
+            try await expectEqual(covers(on: [today + 5]), ["lunch municipal"])
+        }
+    }
+
     @Test("CT-5: a link changes no earlier day, and neither does a later change of the municipality") func datedLink() async throws {
         try await story { _, officer, accountant in
             let own: MealCategory = try await canteen.category("Питание", .grade, 1...11, [.breakfast], roubles: 82)
@@ -243,6 +258,32 @@ import Testing
             _ = try await officer.post(made.address + "/rates", ["rate": "90", "rate-from": today.iso])
             for school in [canteen.school, lyceum] { try await expectEqual(roubles(school), [[85]]) }
             try await expectEqual(accountant.post(copy.address + "/rates", ["rate": "99", "rate-from": today.iso]).status, .seeOther)
+        }
+    }
+
+    @Test("CT-5: a municipality's changes reach only a school's days in it, also after the school has left or returned")
+    func formerSchool() async throws {
+        try await story { _, officer, _ in
+            func move(last: Day?, version: Int64) async throws {
+                let changed: SchoolChanged = SchoolChanged(
+                    schoolID: canteen.school, version: version, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                    municipalityID: last == nil ? town : nil, placements: [SchoolPlacement(municipalityID: town, last: last)])
+                try await canteen.database.transaction { tx in
+                    try Directory.apply([Told(changed)], in: tx)
+                    try SaveTownCategory.followPlacements(of: [canteen.school], in: tx, canteen.outbox)
+                }
+            }
+            let sent: [String: String] = form("Обеды", kind: "grade").merging(["grade-to": "11"]) { $1 }
+            let address: String = try await make(sent, by: officer).address
+            let days: [Day] = [today - 5, today - 3, today - 2]
+            try await move(last: today - 3, version: 3)
+            let change: [String: String] = ["title": "Питание", "budget": "federal", "terms-from": (today - 4).iso]
+            _ = try await officer.post(address, sent.merging(change) { $1 })
+            try await expectEqual(covers(on: days), ["lunch municipal", "lunch federal", "lunch municipal"])
+            try await expectEqual(categories(canteen.school).map(\.title), ["Обеды"])
+            try await move(last: nil, version: 4)
+            try await expectEqual(covers(on: days), ["lunch municipal", "lunch federal", "lunch federal"])
+            try await expectEqual(categories(canteen.school).map(\.title), ["Питание"])
         }
     }
 
