@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+import uuid
 from collections import Counter
 from pathlib import Path
 from typing import Any
@@ -13,9 +14,9 @@ import interface
 import pages
 import pytest
 import waiting_messages
-from installation import SERVICES, VERSIONS, Demo, Installation, StoredData, kept
+from installation import ROOT, SERVICES, VERSIONS, Demo, Installation, StoredData, kept
 from saved_rows import Entry, SavedRows, assert_saved_balances, in_diary
-from stack import copies, services
+from stack import copies, secrets_file, services
 
 
 @pytest.fixture(scope="session")
@@ -74,6 +75,39 @@ def test_every_stored_supplier_has_a_contract_with_his_payments(opened: StoredDa
         select school_id from ledger.supply_party where side = 'supplier' and inn not in (select former_inn from ledger.supply_contract)
         union all
         select school_id from ledger.supplier_payment p where not exists (select from ledger.supply_contract where id = p.contract_id)""")
+
+
+@pytest.mark.newest
+def test_every_saved_budget_part_has_the_budget_of_its_category(opened: StoredData, released: Path) -> None:
+    """The saved school has no closed month."""
+    rows, database = SavedRows(released), services.connection(opened.layout, "ledger", "released")
+    budgets = {row["id"]: row["budget"] for row in rows.table("ledger.meal_category")}
+    saved = {f"{row['movement_id']}|{row['meal']}|{budgets[row['category_id']]}|" for row in rows.table("ledger.budget_part")}
+    stored = opened.run("psql", "-XAtc", "select movement_id, meal, paying_budget, rated_budget from ledger.budget_part", database)
+    assert len(set(budgets.values())) > 1 and saved and not saved - set(stored.split())
+
+
+@pytest.mark.newest
+def test_a_part_of_a_closed_month_gets_the_budget_of_its_closing(opened: StoredData) -> None:
+    """The migration runs on temporary tables. November was closed as municipal, which closed October too; December is open."""
+    category, unknown = uuid.uuid4(), uuid.uuid4()
+    password = secrets_file.load(opened.layout.secrets, services.secret_names())["postgres"]
+    printed = opened.run("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", services.connection(opened.layout, "postgres", password), given=f"""
+        set search_path = pg_temp;
+        create table meal_category as select '{category}'::uuid as id, 'regional' as budget;
+        create table closed_month as select 1 as school_id, date '2026-11-01' as month,
+            '{{"categories": [{{"id": "{category}", "budget": "municipal"}}]}}'::jsonb as wording;
+        create table budget_part as
+        select n as movement_id, 1 as school_id, id::uuid as category_id, 'lunch' as meal, month::date, month::date as day, 80 as amount
+        from (values (1, '{category}', '2026-10-01'), (2, '{category}', '2026-11-01'), (3, '{category}', '2026-12-01'),
+            (4, '{unknown}', '2026-12-01')) part (n, id, month);
+        alter table budget_part add primary key (movement_id);
+        create trigger budget_part_never_changed before update on budget_part execute function ledger.refuse_change();
+        create trigger closed_month_never_changes before update on closed_month execute function ledger.refuse_change();
+        {(ROOT / "Services/Ledger/Migrations/2590-paying-budgets.sql").read_text()}
+        select paying_budget, rated_budget from budget_part order by movement_id;
+        select budgets -> 0 ->> 'paying_budget', budgets -> 0 ->> 'amount' from closed_month;""")
+    assert printed.split() == ["municipal|regional", "municipal|regional", "regional|", "municipal|", "municipal|80"]
 
 
 def test_every_copy_equals_its_owner_without_a_command(installation: Installation) -> None:
