@@ -14,7 +14,6 @@ struct CatererDayForm {
         /// The digest of the day that the page showed.
         let seen: Input<String> = CanteenInputs.offered("seen")
         let key: Input<String> = DraftForm.meal.key
-        let kind: Input<MealKind> = DraftForm.meal.kind
         let dish: DishInputs = DraftForm.meal.dish
     }
 
@@ -31,26 +30,28 @@ struct CatererDayForm {
     func save(_ visit: Visit) async throws -> Answer {
         let caterer: UUID = try visit.uuid("caterer")
         let reader: FormReader = try await visit.formReader()
-        let (day, week, seen, key) = try reader.read(Self.fields.day, Self.fields.week, Self.fields.seen, Self.fields.key)
-        let sent: SentMeal = try SentMeal(key: key, reader)
+        var errors: FieldErrors = FieldErrors()
+        let dishes: [DraftDish] = DraftForm.meal.dishes(in: reader, noting: &errors)
+        let rows: [Int] = DraftForm.meal.rowsOfDishes(in: reader)
+        let (day, week, seen, key) = try reader.read(Self.fields.day, Self.fields.week, Self.fields.seen, Self.fields.key, besides: errors)
         let change: Change? = try await database.transaction { tx in
             try CyclicMenu.lock(caterer, in: tx)
             var current: CatererDay = try CatererDay(of: caterer, on: day, cycleWeek: week, now: visit.now, in: tx)
             // The cells of an outdated page may describe another dish, with other allergens.
-            guard current.isChangeable, current.digest == seen, let before = current.meals.first(where: { $0.key == key }) else {
+            guard current.isChangeable, current.digest == seen, let place: Int = current.meals.firstIndex(where: { $0.key == key }) else {
                 return nil
             }
             // Orders name a meal by its kind, ration and shift, so only its dishes change.
-            var revised: SentMeal = sent
-            revised.meal = DraftMeal(kind: before.kind, ration: before.ration, shift: before.shift, dishes: sent.meal?.dishes ?? [])
             var meals: [DraftMeal] = current.meals
+            meals[place].dishes = dishes
             let known: KnownDishes = try KnownDishes(of: caterer, current.plan.cycle, before: day, in: tx)
-            let isDishReplaced: Bool = try revised.put(into: &meals, known: known)
+            let revision: MealRevision = MealRevision(meals[place], rows: rows, before: current.meals[place].dishes, known: known)
+            meals[place] = revision.meal
             guard meals.allSatisfy(\.flaws.isEmpty) else {
                 throw FieldErrors([MealInputs.whole: visit.tr("Every dish of the day needs a price.")])
             }
             try current.plan.change(day, to: meals, in: tx)
-            return Change(day: current, isDishReplaced: isDishReplaced)
+            return Change(day: current, isDishReplaced: revision.isDishReplaced)
         }
         guard let change else { return .seeOther(CatererDayPage.address(of: caterer, day, week: week, isOutdated: true)) }
         let publication: PublishCateredDays = PublishCateredDays(plan: change.day.plan, days: change.day.isPublished ? [day] : [])

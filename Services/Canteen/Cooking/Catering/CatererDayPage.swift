@@ -61,7 +61,7 @@ struct CatererDayPage: Page {
         seen = form.reader?[CatererDayForm.fields.seen] ?? read.digest
         isPublished = read.isPublished
         isOffCycle = read.plan.isChanged(day)
-        isOutdated = visit.isAsked(Self.outdated)
+        isOutdated = saved == nil && visit.isAsked(Self.outdated)
         self.saved = saved
         blocks = read.isChangeable ? DraftPage.Block.all(of: read.meals, form, offersAnother: false) : []
         known = names

@@ -22,15 +22,21 @@ struct MealInputs: Inputs {
     ///
     /// - Throws: `FieldErrors` with all validation errors at once.
     func meal(in reader: FormReader) throws -> DraftMeal {
-        var errors = FieldErrors()
+        var errors: FieldErrors = FieldErrors()
+        let dishes: [DraftDish] = dishes(in: reader, noting: &errors)
+        let (kind, ration, shift) = try reader.read(kind, ration, shift, besides: errors)
+        return DraftMeal(kind: kind, ration: ration, shift: shift, dishes: dishes)
+    }
+
+    /// Reads the table of dishes from the submitted form.
+    func dishes(in reader: FormReader, noting errors: inout FieldErrors) -> [DraftDish] {
         let dishes = (0..<Self.rows).compactMap { dish.read(row: $0, in: reader, noting: &errors) }
         if dishes.isEmpty, errors.messages.isEmpty { errors[Self.whole] = reader.visit.tr("A meal has at least one dish.") }
         let beyond = Set(reader.rows(of: dish.name)).subtracting((0..<Self.rows).map { "\($0)" })
         if beyond.contains(where: { reader[dish.name.row($0)] != "" }) {
             errors[Self.whole] = reader.visit.tr("A meal has at most %@ dishes.", Self.rows)
         }
-        let (kind, ration, shift) = try reader.read(kind, ration, shift, besides: errors)
-        return DraftMeal(kind: kind, ration: ration, shift: shift, dishes: dishes)
+        return dishes
     }
 
     /// The row of the table in which each dish of the meal stands.

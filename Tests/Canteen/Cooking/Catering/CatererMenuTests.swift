@@ -313,7 +313,7 @@ import Testing
             func form(_ dish: String, price: String, allergens: String) async throws -> [String: String] {
                 let page: String = try await reader.get("\(root)/menu/day?day=\(monday.iso)").body
                 return try [
-                    "day": monday.iso, "key": lunch.key, "kind": Self.value("kind", in: page), "seen": Self.value("seen", in: page),
+                    "day": monday.iso, "key": lunch.key, "seen": Self.value("seen", in: page),
                     "dish-0": dish, "price-0": price, "allergens-0": allergens,
                 ]
             }
