@@ -71,6 +71,8 @@ struct FollowAdmissions: ScheduledJob {
         guard let (id, next) = locked, try !WithdrawMenu.isSold(at: menu.school, on: menu.day, in: tx) else { return false }
         let meals: [DraftMeal] = try MenuOfDay.meals(school: menu.school, day: menu.day, in: tx).map(DraftMeal.init)
         try WithdrawMenu.remove(id, as: next, at: menu.school, on: menu.day, keeping: (menu.caterer, meals), in: tx, outbox)
+        // The successor must not be told to cook these dishes.
+        try CountPortions.forget(menu.day, of: menu.school, in: tx)
         return true
     }
 

@@ -69,12 +69,21 @@ struct PublishCateredDays: Sendable {
                 outcomes[day] = .sold
             } else {
                 try ImportMenu.save(day, meals, school: id, caterer: plan.caterer, in: tx, outbox: outbox)
-                if isReplacing { try CountPortions.recount(day, of: school, at: now, in: tx) }
+                if isReplacing { try dropFormerDishes(of: day, at: school, now: now, in: tx) }
                 CanteenNews.ordersChanged.note([id])
                 outcomes[day] = .published
             }
         }
         return outcomes
+    }
+
+    /// A count reads all the school's pupils. So a single day is counted at once, and a week is left to the job.
+    private func dropFormerDishes(of day: Day, at school: SchoolRecord, now: Date, in tx: borrowing Transaction) throws {
+        if days.count == 1 {
+            try CountPortions.recount(day, of: school, at: now, in: tx)
+        } else {
+            try CountPortions.forget(day, of: school.id, in: tx)
+        }
     }
 }
 

@@ -53,6 +53,11 @@ struct CountPortions: ScheduledJob {
         try count.save(in: tx)
     }
 
+    /// Deletes the count of a day whose menu is gone. The next round counts the day again, and until then it reads as unknown.
+    static func forget(_ day: Day, of school: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("delete from portion_day where school_id = \(school) and day = \(day)")
+    }
+
     /// Whether a municipality or a caterer may read the school's counts of a day or of a later one.
     private static func isRead(_ school: SchoolRecord, from day: Day) -> Bool {
         school.has(module: "canteen") && (school.municipalityID != nil || school.admissions.contains { day <= $0.last ?? day })

@@ -57,7 +57,10 @@ import Testing
             let notice: String = "оно снято"
             try await expect(!cook.get("/canteen/kitchen/portions").body.contains(notice))
 
+            let count: PortionDay = PortionDay(school: canteen.school, day: monday, state: .counted, countedAt: canteen.now)
+            try await canteen.database.transaction { try count.save(in: $0) }
             try await expectEqual(admit([CatererAdmission(catererID: successor, first: canteen.today + 1)], version: 3), 1)
+            try await expect(canteen.database.rows("select state from portion_day", as: String.self).isEmpty)
             let first: String = try await cook.get("/canteen/kitchen/portions").body
             expect(first.contains(notice) && first.contains("/canteen/kitchen/day?day=\(monday.iso)"))
             let author: CateredDays.Author? = try await canteen.database.read { tx in
