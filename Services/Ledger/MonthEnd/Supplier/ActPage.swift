@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Postgres
 import Web
 
 /// The supplier's act of a month (SM-11). Each figure leads to its lines.
@@ -62,11 +61,7 @@ struct ActPage: Page {
 }
 
 extension ActPage {
-    init(for visit: Visit, _ database: Database) async throws {
-        let (read, disagreements): (ActPaper, [ActDisagreement]) = try await database.read { tx in
-            let contract: SupplyContract = try SupplyContract(for: visit, month: visit.mealMonth, in: tx)
-            return (try ActPaper.of(contract, month: visit.mealMonth, in: tx), try ActDisagreement.all(under: contract.terms, in: tx))
-        }
+    init(_ read: ActPaper, _ visit: Visit) {
         let contract = read.contract
         let school = contract.school
         let month = read.act.month
@@ -83,8 +78,7 @@ extension ActPage {
         months = visit.mealMonths(around: month) { Self.address(school, $0) }
         agreement = Routes.address("/canteen/schools/{school}/month/agreement", school, query: ["month": month.iso])
         unfinished = read.unfinished(visit)
-        self.disagreements = disagreements.filter { $0.month == month && $0.contract == contract.chosen.id }
-            .map { DisagreementNotice($0, at: school, mayDecide: contract.isAccountant, visit) }
+        disagreements = read.disagreements.map { DisagreementNotice($0, at: school, mayDecide: contract.isAccountant, visit) }
         rows = read.act.rows.map { row in
             Row(
                 title: visit.words(row.key), count: row.count, hasPortions: read.hasPortions(row),

@@ -11,9 +11,19 @@ struct ActPaper: Sendable {
     let contract: SupplyContract
     /// The contracts that have an act in this month.
     let contracts: [MealContract]
+    /// They name another caterer, so only the school's own copy has them.
+    var disagreements: [ActDisagreement] = []
 
+    /// Reads the school's own copy of the act.
     static func of(_ visit: Visit, _ database: Database) async throws -> ActPaper {
-        try await database.read { try of(SupplyContract(for: visit, month: visit.mealMonth, in: $0), month: visit.mealMonth, in: $0) }
+        try await database.read { tx in
+            let month: Month = visit.mealMonth
+            let contract: SupplyContract = try SupplyContract(for: visit, month: month, in: tx)
+            var paper: ActPaper = try of(contract, month: month, in: tx)
+            paper.disagreements = try ActDisagreement.all(under: contract.terms, in: tx)
+                .filter { $0.month == month && $0.contract == contract.chosen.id }
+            return paper
+        }
     }
 
     static func of(_ contract: SupplyContract, month: Month, in tx: borrowing Transaction) throws -> ActPaper {
@@ -104,6 +114,7 @@ struct ActPaper: Sendable {
     func paper(_ visit: Visit) -> Paper {
         let supplier = contract.parties[.supplier]
         var blocks: [Paper.Block] = unfinished(visit).map { [.notice($0)] } ?? []
+        blocks += disagreements.map { .notice($0.words(visit)) }
         blocks += contract.facts(visit)
         // Every sheet is signed, so the first says for how much.
         blocks.append(.fact(visit.tr("Total of the act, ₽"), .money(act.total)))

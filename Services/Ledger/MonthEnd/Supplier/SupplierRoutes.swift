@@ -16,7 +16,7 @@ struct SupplierRoutes {
         let school = RouteSubject.school(parameter: "school")
         let ofAct = MealMonthForms.month.and(MealContract.input)
         book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: ofAct) {
-            try await ActPage(for: $0, database)
+            try await ActPage(ActPaper.of($0, database), $0)
         }
         book.report("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
             try await SupplierStatementPage(SupplierStatement.of($0, database), $0)

@@ -78,6 +78,8 @@ import Testing
             try await feed(on: [first + 13, first + 14])
             let pages: [String] = ["/ledger/desk", "\(path)/month?month=2026-10", "\(path)/act?month=2026-10", "\(path)/supplier"]
             for page in pages { try await expect(accountant.get(page).body.contains("Вилка"), "\(page)") }
+            let cells: String = try await SchoolOfTests.rows(ofXLSX: accountant.bytes("\(path)/act.xlsx?month=2026-10"))
+            expect(cells.contains("Вилка"))
             try await expect(accountant.get("\(path)/supplier/disagreements").body.contains("Оставить питание"))
             try await expectEqual(close(accountant), .unprocessableContent)
             let shown: String = try await accountant.get(offer).body
