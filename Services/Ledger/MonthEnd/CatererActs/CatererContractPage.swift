@@ -39,7 +39,6 @@ struct CatererContractPage: Page {
     private struct Reading: Sendable {
         let id: UUID
         let all: SupplierAccounts
-        let debt: Money
         let owed: [HolderDebt]
         let today: Day
         let isAccountant: Bool
@@ -48,7 +47,6 @@ struct CatererContractPage: Page {
             let linked: LinkedContract = try LinkedContract(for: visit, in: tx)
             id = linked.id
             all = try SupplierAccounts(of: linked.school, in: tx)
-            debt = try SupplierAccounts.debts(under: [all.terms], in: tx)[linked.id]?.amount ?? .zero
             today = try Directory.zone(of: linked.school, in: tx).day(of: visit.now)
             owed = all.terms.hasSupplierAsHolder ? try HolderDebt.all(under: all.terms, on: today, in: tx) : []
             isAccountant = try visit.isAccountant(ofCaterer: caterer, in: tx)
@@ -65,7 +63,7 @@ struct CatererContractPage: Page {
         title = all.terms.schoolName
         back = Routes.address("/ledger/caterers/{caterer}/acts", caterer)
         term = Self.term(of: contract, visit)
-        debt = read.debt
+        debt = account.debt()
         debtTitle = debt < .zero ? visit.tr("Advance received") : visit.tr("Owed to you")
         debtText = visit.money(debt.absolute)
         unfinished =
