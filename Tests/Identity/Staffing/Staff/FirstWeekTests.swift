@@ -60,6 +60,19 @@ import Testing
         return Set(StaffSections.of(try #require(read)))
     }
 
+    @Test("IN-1: a former operator's file goes on from the pupils to the cards, and not to a head's imports") func carried() async throws {
+        try await story { browser, root, _ in
+            let list: String = "ФИО;Дата рождения;Класс;Номер карты;Льгота;Остаток\nЛосев Илья Ильич;14.05.2013;7Б;0001234567;ОВЗ;350,00\n"
+            let address: String = try await Self.upload(list, browser, root)
+            try await expect(!browser.get(address).body.contains("name=\"carried\""))
+            try await expectEqual(browser.post(address).location, address)
+            let page: String = try await browser.get(address).body
+            let targets: [String] = page.matches(of: /action="[^"]*\/(\w+-lists)"/).map { String($0.output.1) }
+            expectEqual(targets, ["card-lists"])
+            expect(page.contains("\(Data(list.utf8).base64EncodedString()) Список.csv"))
+        }
+    }
+
     @Test("ID-13: the only curator is signed in, and is asked for an address instead of being sent to the curator")
     func onlyCurator() async throws {
         try await story { browser, root, _ in
