@@ -8,6 +8,7 @@ import Web
 /// The scope `meals` of the API: the sales in which meals were served.
 ///
 /// Rations are left out, and prices need the scope `money`, because both can tell of a diet or a category of free meals.
+/// A member of staff is identified only with `money` too, because the director's pages do not show what she buys.
 enum MealsAPI {
     struct MealPayment: APIObject {
         let family: Money
@@ -32,7 +33,9 @@ enum MealsAPI {
 
         static let fields: [APIField<Self>] = [
             APIField("id", "The sale's identifier, as in events and movements.") { $0.id },
-            APIField("person_id", "Who ate; null for a buyer who paid cash and showed no card.") { $0.personID },
+            APIField("person_id", "Who ate; null for a cash buyer without a card, and for staff without the scope `money`.") {
+                $0.personID
+            },
             APIField("is_pupil", "False for a member of staff and for an unknown buyer.") { $0.isPupil },
             APIField("day", "The school's day of the meal.") { $0.day },
             APIField("recorded_at", "When a till sold the meal, or a tutor confirmed it, which may be days later.") { $0.recordedAt },
@@ -89,8 +92,10 @@ enum MealsAPI {
                 let subsidy: Money = try row["subsidy"]
                 return MealPayment(family: cost - budget - subsidy, budget: budget, subsidy: subsidy)
             }
+            let isPupil: Bool = try row["is_pupil"]
+            let eater: UUID? = try row["person_id"]
             return try Meal(
-                id: row["id"], personID: row["person_id"], isPupil: row["is_pupil"], day: row["day"], recordedAt: row["sold_at"],
+                id: row["id"], personID: isPupil || seesMoney ? eater : nil, isPupil: isPupil, day: row["day"], recordedAt: row["sold_at"],
                 kinds: MealKind.allCases.filter { sold.contains($0.rawValue) && !refunded.contains($0.rawValue) }, payment: payment)
         }
     }

@@ -17,6 +17,14 @@ import Testing
         let payment: [String: Int]?
     }
 
+    private struct Eater: Decodable, Equatable {
+        enum CodingKeys: String, CodingKey {
+            case personID = "personId"
+        }
+
+        let personID: UUID?
+    }
+
     private let canteen: CanteenOfTests = CanteenOfTests()
     private var address: String { "/canteen/api/v1/schools/\(canteen.school.text)/meals" }
 
@@ -92,6 +100,23 @@ import Testing
             try await refund(line: 1, of: both)
             try await expectEqual(full.rows(address, during: days), [Row]())
             try await expectEqual(full.freeTextFields(of: "canteen"), [])
+        }
+    }
+
+    @Test("a meal names a member of staff only with the scope money") func staff() async throws {
+        try await Counter.story(canteen) { [self] counter in
+            let name: PersonName = PersonName(surname: "Орлова", given: "Анна", patronymic: nil)
+            let nurse: PersonChanged = PersonChanged(
+                personID: canteen.nurse, version: 2, name: name, gender: .female, accent: .sea, isPupil: false)
+            try await canteen.database.transaction { try Directory.apply([Told(nurse)], in: $0) }
+            try await sell([.lunch], daysAgo: 1)
+            let hers: UUID = try await sell([.lunch])
+            try await canteen.database.execute("update sale set person_id = \(canteen.nurse) where id = \(hers)")
+            for (scopes, shown) in [(["meals"], nil), (["meals", "money"], canteen.nurse)] as [([String], UUID?)] {
+                let program: APIProgram = try await APIProgram(counter.client, canteen.database, scopes: scopes, at: [canteen.school])
+                let eaters: [Eater] = try await program.rows(address, during: (canteen.today - 1)...canteen.today)
+                expectEqual(eaters.map(\.personID), [canteen.masha, shown])
+            }
         }
     }
 }
