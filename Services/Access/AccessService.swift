@@ -35,11 +35,11 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         let report = ReadingReport(logger: parts.logger)
         return [
-            DirectoryParts.hearing(queue: "access.directory", groups: true) { placed, tx, outbox in
-                try WhenPupilsLeave.react(placed.pupils, in: tx, outbox: outbox)
-            } daysChanged: { schools, tx, outbox in
-                try WhenSchoolDaysChange.react(schools, at: Date(), in: tx, outbox: outbox)
-            }, WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing, WhenYearChanges.hearing,
+            DirectoryParts.hearing(
+                queue: "access.directory", groups: true,
+                placed: { try WhenPupilsLeave.react($0.pupils, in: $1, outbox: $2) },
+                daysChanged: { try WhenSchoolDaysChange.react($0, at: Date(), in: $1, outbox: $2) }),
+            WhenPupilIsTransferred.hearing, WhatIsKept.hearing, WhenHoursChange.hearing, WhenYearChanges.hearing,
             WhenPickupsChange.hearing, WhenPresenceIsReported.hearing, WhenTopicIsWrong.hearing,
             Hearing(
                 queue: "access.people",
