@@ -49,10 +49,13 @@ create table directory_school (
     outside_gradebook jsonb,
     is_caterer boolean not null default false,
     -- The admissions of caterers to the school, with their days; null for none.
-    admissions jsonb
+    admissions jsonb,
+    -- The municipalities of the school, with their days; null if municipality_id holds on all days.
+    placements jsonb
 );
 create index directory_school_admissions on directory_school using gin (admissions jsonb_path_ops) where admissions is not null;
 create index directory_school_municipality on directory_school (municipality_id) where municipality_id is not null;
+create index directory_school_placements on directory_school using gin (placements jsonb_path_ops) where placements is not null;
 create index directory_school_zone_changed on directory_school (zone_changed_at) where zone_changed_at is not null;
 create trigger protects after update on directory_school
     for each row when (old.closed_on is distinct from new.closed_on or old.admissions is distinct from new.admissions) execute function
@@ -348,6 +351,25 @@ create index protective_act_due on protective_act (at, id) where state = 'due';
 create index protective_act_failed on protective_act (school_id) where state = 'failed' or ticked;
 create index protective_act_person on protective_act (person_id) where person_id is not null;
 create index protective_act_subject on protective_act (subject, kind);
+
+-- ---- Migrations/2550-api-keys.sql -------------------------------------------------------------------------------------------------------
+
+-- One row is a key with which a program reads the API. A revoked key is ended.
+create table directory_api_key (
+    id uuid primary key,
+    secret_hash text not null,
+    last_day date not null,
+    -- The schools and municipalities that admit the key, with its scopes and grantors.
+    admissions jsonb not null,
+    ended boolean not null,
+    epoch bigint not null,
+    version bigint not null,
+    told_at timestamptz not null
+);
+create index directory_api_key_secret on directory_api_key (secret_hash);
+create trigger protects after update on directory_api_key
+    for each row when (old.ended is distinct from new.ended or old.last_day is distinct from new.last_day or old.admissions is distinct
+    from new.admissions) execute function record_copied_protection();
 
 -- ---- amend_protection.sql ---------------------------------------------------------------------------------------------------------------
 

@@ -685,7 +685,11 @@ create table withdrawn_menu (
     id uuid primary key,
     school_id uuid not null,
     day date not null,
-    version bigint not null
+    version bigint not null,
+    -- The caterer who had published the day and is not admitted on it; null if the kitchen withdrew it.
+    caterer_id uuid,
+    -- That caterer's meals, which are published again if he is admitted again; null if the kitchen withdrew it.
+    meals jsonb
 );
 create index withdrawn_menu_by_day on withdrawn_menu (school_id, day);
 
@@ -706,6 +710,8 @@ create table meal_category (
     valid_until date,
     -- Deleted before it ever paid.
     ended boolean not null default false,
+    -- Its rates may differ in grades or meals; otherwise its own columns hold on all days.
+    is_varied boolean not null default false,
     constraint meal_category_budget_known check (budget in ('federal', 'regional', 'municipal')),
     constraint meal_category_grades_in_order check (grade_from <= grade_to),
     constraint meal_category_kind_known check (kind in ('grade', 'document', 'home')),
@@ -718,6 +724,8 @@ create table meal_rate (
     category_id uuid not null references meal_category (id),
     from_on date not null,
     amount_kopecks bigint not null,
+    -- The grades, meals, paying budget and percentages of the rate; null where the columns of its category hold.
+    terms jsonb,
     primary key (category_id, from_on),
     constraint meal_rate_positive check (amount_kopecks > 0)
 );
@@ -1268,6 +1276,8 @@ create table town_category_link (
     school_id uuid not null,
     -- The rates that the school had when it linked its category, which hold before the municipality's first rate. Empty for a copy.
     own_rates jsonb not null,
+    -- The first day on which the school follows the category; null if it follows from the category's first rate.
+    from_on date,
     constraint town_category_link_one_in_school unique (town_category_id, school_id)
 );
 
@@ -1346,21 +1356,47 @@ create table stale_order (
 create index stale_order_of_person on stale_order (person_id);
 create index stale_order_of_school on stale_order (school_id, due_at);
 
+-- ---- Migrations/2530-caterers-day.sql ---------------------------------------------------------------------------------------------------
+
+-- One row is a day whose dishes a caterer has changed. He publishes these meals instead of those of his cycle.
+create table caterer_day (
+    caterer_id uuid not null,
+    day date not null,
+    meals jsonb not null,
+    primary key (caterer_id, day)
+);
+
+-- ---- Diners/Categories/dated_rate.sql ---------------------------------------------------------------------------------------------------
+
+-- Each rate of a school's category with its terms (`MealTerms`). The category's own grades, meals and budget hold for a rate that is
+-- stored without terms.
+create view dated_rate as
+select r.category_id, r.from_on, r.amount_kopecks, own.terms, (own.terms ->> 'gradeFrom')::integer as grade_from,
+    (own.terms ->> 'gradeTo')::integer as grade_to,
+    array( select jsonb_array_elements_text(own.terms -> 'meals') as jsonb_array_elements_text) as meals,
+    own.terms ->> 'budget' as budget
+   from meal_rate r
+     cross join lateral ( select coalesce(r.terms, ( select jsonb_build_object('gradeFrom', c.grade_from, 'gradeTo', c.grade_to, 'meals', c.meals, 'budget', c.budget) as jsonb_build_object
+                   from meal_category c
+                  where c.id = r.category_id)) as terms
+         offset 0) own;
+
 -- ---- Diners/Categories/entitled.sql -----------------------------------------------------------------------------------------------------
 
 -- Who has which category on which days, both ends included (SM-3): by his grade or by a document, while he is in a class of the
 -- category's school and grades. Nothing is stored for a grade, so a pupil who arrives, leaves or changes class follows by himself.
+-- A new row begins where a rate changes the category's grades or meals. Only a category that `is_varied` pays for that search.
 -- Coming stays count too. `EntitledAtMeals` applies the same rules to a day on which an order moved him.
 -- Ask for pupils or for a school: all else is looked up from the pupil's stay, in the same way however many schools there are.
 create view entitled as
 select stay.person_id, stay.school_id, stay.class_id, stay.grade, category.id as category_id, category.kind,
     held.id as entitlement_id, term.from_on, term.until_on, category.title as category_title,
-    category.meals as category_meals
+    span.meals as category_meals
    from stay_with_grade stay
      cross join lateral ( select meal_category.id, meal_category.kind, meal_category.valid_until, meal_category.title,
-            meal_category.meals
+            meal_category.meals, meal_category.is_varied
            from meal_category
-          where meal_category.school_id = stay.school_id and not meal_category.ended and stay.grade >= meal_category.grade_from and stay.grade <= meal_category.grade_to
+          where meal_category.school_id = stay.school_id and not meal_category.ended and (meal_category.is_varied or stay.grade >= meal_category.grade_from and stay.grade <= meal_category.grade_to)
          offset 0) category
      cross join lateral ( select null::uuid as id, null::date as valid_from, null::date as valid_until
           where category.kind = 'grade'
@@ -1368,11 +1404,27 @@ select stay.person_id, stay.school_id, stay.class_id, stay.grade, category.id as
          select e.id, e.valid_from, e.valid_until
            from meal_entitlement e
           where category.kind <> 'grade' and e.person_id = stay.person_id and e.category_id = category.id and not e.ended) held
-     cross join lateral ( select greatest(( select min(r.from_on) as min
+     cross join lateral ( select category.meals,
+            ( select min(r.from_on) as min
                    from meal_rate r
-                  where r.category_id = category.id), held.valid_from, stay.from_on) as from_on,
-            least('9999-12-31', category.valid_until, held.valid_until, stay.until_on) as until_on) term
-  where term.from_on <= term.until_on;
+                  where r.category_id = category.id) as from_on,
+            null::date as until_on
+          where not category.is_varied and (category.kind = 'grade' or held.id is not null)
+        union all
+         select rate.meals, rate.from_on, lead(rate.from_on) over (order by rate.from_on) - 1
+           from ( select own.from_on, own.meals, lag(own.meals) over (order by own.from_on) as before
+                   from ( select dated_rate.from_on,
+                                case
+                                    when stay.grade >= dated_rate.grade_from and stay.grade <= dated_rate.grade_to then dated_rate.meals
+                                    else null::text[]
+                                end as meals
+                           from dated_rate
+                          where dated_rate.category_id = category.id) own) rate
+          where category.is_varied and rate.meals is distinct from rate.before
+ offset 0) span
+     cross join lateral ( select greatest(span.from_on, held.valid_from, stay.from_on) as from_on,
+            least('9999-12-31', span.until_on, category.valid_until, held.valid_until, stay.until_on) as until_on) term
+  where span.meals is not null and term.from_on <= term.until_on;
 
 -- ---- record_protections.sql -------------------------------------------------------------------------------------------------------------
 -- These triggers record the acts that CanteenService.protections applies again after a restore.

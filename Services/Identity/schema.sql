@@ -49,6 +49,8 @@ create table school (
     is_caterer boolean not null default false,
     -- Whether its staff may stay signed in on their own phones for 30 days.
     allows_own_phones boolean not null default true,
+    -- The municipalities of the school, with their days; null if municipality_id holds on all days.
+    placements jsonb,
     constraint school_code_once unique (code),
     constraint school_caterer_stands_alone check (not is_caterer or not is_municipality and municipality_id is null),
     constraint school_gradebook_is_whole check ((gradebook_name is null) = (gradebook_address is null)),
@@ -56,6 +58,7 @@ create table school (
     constraint school_name_not_empty check (name <> '')
 );
 create index school_by_municipality on school (municipality_id) where municipality_id is not null;
+create index school_with_placements on school (id) where placements is not null;
 create trigger protects after update of closed_on, second_factor, second_factor_narrow, municipality_id on school
     for each row execute function record_protection_of_rights();
 create trigger school_changes_name after update of name on school
@@ -1551,6 +1554,52 @@ create table audit_person (
     primary key (school_id, person_id)
 );
 
+-- ---- Migrations/2555-api-keys.sql -------------------------------------------------------------------------------------------------------
+
+-- One row is a read-only key that a school or a municipality has issued to a program.
+create table api_key (
+    id uuid primary key,
+    school_id uuid not null references school (id),
+    -- Names the key to the directors of further schools and to the operator. It opens nothing.
+    number text not null unique,
+    name text not null,
+    secret_hash text not null unique,
+    last_day date not null,
+    issued_at timestamptz not null,
+    revoked_at timestamptz,
+    version bigint not null default 1
+);
+create index api_key_by_school on api_key (school_id);
+create trigger protects after update of revoked_at on api_key
+    for each row when (old.revoked_at is null and new.revoked_at is not null) execute function record_protection_of_keys();
+
+-- One row is a scope that a school has chosen for a key. A school admits a key while it has such a row.
+create table api_key_scope (
+    key_id uuid not null references api_key (id),
+    school_id uuid not null references school (id),
+    scope text not null,
+    -- Null while nobody grants the scope: it waits for its grantor, or was withdrawn.
+    granted_by uuid references person (id),
+    -- True once the grantor has lost the role that the scope needs.
+    lapsed boolean not null default false,
+    -- The last day on which the key read this scope at this school.
+    used_on date,
+    primary key (key_id, school_id, scope)
+);
+create index api_key_scope_by_grantor on api_key_scope (granted_by);
+create index api_key_scope_by_school on api_key_scope (school_id);
+create trigger protects after insert or delete or update of granted_by, lapsed on api_key_scope
+    for each row execute function record_protection_of_keys();
+
+-- One row counts the requests that one process has answered for a key, school, day and scope.
+create table api_key_use (
+    -- The row of audit that names the key, the school, the day and the scope.
+    entry_id uuid not null,
+    counter_id uuid not null,
+    requests bigint not null,
+    primary key (entry_id, counter_id)
+);
+
 -- ---- Paperwork/AlphabeticalBook/enter_in_book.sql ---------------------------------------------------------------------------------------
 
 -- Gives these pupils the next numbers under the letters of their surnames, in the order of their coming. Who has a number keeps it.
@@ -1568,3 +1617,5 @@ create function note_audit_people() returns trigger;
 create function record_protection_of_rights() returns trigger;
 
 create function record_protection_of_sign_in() returns trigger;
+
+create function record_protection_of_keys() returns trigger;

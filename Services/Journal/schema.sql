@@ -106,6 +106,8 @@ create index lesson_due_in_group on lesson (group_id, due_on) where due_on is no
 create index lesson_needing_submission on lesson (school_id, day) where needs_submission;
 create index lesson_of_day on lesson (class_id, day, number) include (subject, group_id, id);
 create index lesson_of_group on lesson (group_id, day) where group_id is not null;
+-- The API reads a school's lessons day by day, and its results in the order of their identifiers.
+create index lesson_of_school on lesson (school_id, day);
 create index lesson_of_subject on lesson (class_id, subject, day);
 create trigger assignment_added after insert on lesson
     for each row when (new.needs_submission) execute function check_submissions_of_task('id');
@@ -636,6 +638,7 @@ create index result_not_passed on result (person_id, year) where part = 'year' a
 create index result_of_person on result (person_id, year, part);
 -- A year's results are written out parallel by parallel.
 create index result_of_school on result (school_id, year, grade);
+create index result_of_school_by_id on result (school_id, year, id) where not ended;
 -- Whether a school's results of a year have changed is asked every few seconds while its change of year is open.
 create index result_of_school_year on result (school_id, year) include (version) where part in ('year', 'final');
 create trigger reminders_of_changed_results after update on result

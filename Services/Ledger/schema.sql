@@ -1456,12 +1456,20 @@ create table budget_part (
     grade integer not null,
     amount bigint not null,
     month date not null,
+    -- The one budget that pays the caterer this part, or gets it back.
+    paying_budget text not null,
+    -- The budget that the category named when the part got another one from its closed month. That difference is not recounted.
+    rated_budget text,
     -- A correction may take a meal from one category and give it to another.
-    primary key (movement_id, meal, category_id)
+    -- A correction may take a meal from one budget and give it to another.
+    primary key (movement_id, meal, category_id, paying_budget),
+    constraint budget_part_budget_known check (paying_budget in ('federal', 'regional', 'municipal'))
 );
 create index budget_part_of_account on budget_part (account_id, day);
 create index budget_part_of_charge on budget_part (charge_id);
 create index budget_part_of_school on budget_part (school_id, month);
+create trigger budget_part_gets_budget before insert on budget_part
+    for each row when (new.paying_budget is null) execute function fill_paying_budget();
 create trigger budget_part_never_changed before delete or update or truncate on budget_part
     for each statement execute function refuse_change();
 
@@ -1479,6 +1487,8 @@ create table closed_month (
     subsidies jsonb,
     -- The month's rows of cash_share as one sum for each day; null if a version without them has closed it.
     cash_shares jsonb,
+    -- What each budget paid for each day's meals; null if a version without these sums has closed the month.
+    budgets jsonb,
     primary key (school_id, month)
 );
 create trigger closed_month_never_changes before delete or update or truncate on closed_month
@@ -1519,6 +1529,10 @@ create table told_month (
     settled_until timestamptz,
     -- A digest of the decided days that were last published with the month; null if there were none.
     decided_digest text,
+    -- What subsidies paid for the meals of each day, in the movements before subsidies_until.
+    settled_subsidies jsonb,
+    -- settled_subsidies belongs to settled_sums only while this equals settled_until.
+    subsidies_until timestamptz,
     constraint told_month_settled_whole check ((settled_sums is null) = (settled_until is null))
 );
 create index told_month_of_school on told_month (school_id, month);
@@ -2285,7 +2299,7 @@ create table supply_contract (
     -- its rows of supply_party that name no contract have this INN
     former_inn text,
     is_cancelled boolean not null default false,
-    -- The caterer to whom the director has linked the contract; null for none.
+    -- The caterer to whom the contract is linked; null for none. The link counts only while the school has an admission of him.
     caterer_id uuid
 );
 create index supply_contract_of_caterer on supply_contract (caterer_id) where caterer_id is not null;
@@ -2755,6 +2769,20 @@ create unique index closing_refund_once on closing_refund (due_id, first_on);
 create trigger closing_refund_never_changes before delete or update or truncate on closing_refund
     for each statement execute function refuse_change();
 
+-- ---- Migrations/2520-act-decisions.sql --------------------------------------------------------------------------------------------------
+
+-- One row is an accountant's decision that a month's act keeps the meals of days on which another caterer was admitted.
+create table act_decision (
+    school_id uuid not null,
+    month date not null,
+    contract_id uuid not null,
+    -- The caterer who was admitted on those days, while the contract's own was not.
+    caterer_id uuid not null,
+    decided_by uuid not null,
+    decided_at timestamptz not null,
+    primary key (school_id, month, contract_id, caterer_id)
+);
+
 -- ---- Bookkeeping/Books/account_line.sql -------------------------------------------------------------------------------------------------
 
 -- The lines of accounts that people have, each with its movement: what a statement is made of, and what a settlement adds up. One account's
@@ -2855,6 +2883,15 @@ create function check_return() returns trigger;
 -- What a row must say is checked here and not by constraints of the table, as in all books: one text says it, under one name each.
 create function check_transfers() returns trigger;
 
+-- ---- PupilAccounts/Categories/dated_rates.sql -------------------------------------------------------------------------------------------
+
+-- A category's rates as a list of `MealRate`, each with its terms. The category's own grades, meals and budget hold for a rate that
+-- came without terms.
+create function dated_rates(category meal_category) returns jsonb;
+
+-- The terms of a day among such rates; null before the first rate.
+create function terms_on(rates jsonb, day date) returns jsonb;
+
 -- ---- Purchases/Charging/decide_charges.sql ----------------------------------------------------------------------------------------------
 
 create function decide_charges(ids uuid[], sales uuid[], attempts integer[], persons uuid[], amounts bigint[], purchases text[], whats
@@ -2863,6 +2900,12 @@ create function decide_charges(ids uuid[], sales uuid[], attempts integer[], per
     returns table(place bigint, outcome text, state text, reason text, available bigint, limit_left bigint, business_on date, decided_at
     timestamptz, used_allowance uuid, account_id uuid, version bigint, school_id uuid, number text, balance bigint, daily_limit bigint,
     spent_today bigint, today date, is_open boolean, low_below bigint, month date, subsidised bigint, budget jsonb);
+
+-- ---- Purchases/Charging/fill_paying_budget.sql ------------------------------------------------------------------------------------------
+
+-- A part that names no budget goes to the budget that has paid its meal in the same charge. A first part goes to the budget of its
+-- category on the meal's day. While the category is not known that is the municipal one, and the category's arrival brings a recount.
+create function fill_paying_budget() returns trigger;
 
 -- ---- Bookkeeping/Books/follow_school.sql ------------------------------------------------------------------------------------------------
 
