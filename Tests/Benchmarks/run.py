@@ -31,12 +31,12 @@ from installations import RELEASE
 from system import System
 
 MODULES = ["cabinet", "phone", "drawing", "morning", "selling", "evening", "canteen", "ledger", "journal", "turnstiles",
-           "navigator", "passages", "batch", "drivers", "messaging", "composing", "city", "town", "hundred"]
+           "navigator", "passages", "batch", "drivers", "messaging", "composing", "api", "city", "town", "hundred"]
 #: The order of a run. Neighbours share an installation, so what only reads comes before what adds data.
 ORDER = [
     "rest", "wait", "home", "drawing", "column", "morning", "sale", "signins", "pages", "digests", "evening", "till", "repeats",
     "class-meals", "charges", "journal", "gates", "navigator", "passages", "batch", "postgres-update", "postgres-select", "postgres-rows",
-    "publish", "consume", "session", "relay", "inbox", "statement", "composing", "city", "town", "hundred"]
+    "publish", "consume", "session", "relay", "inbox", "statement", "composing", "api", "city", "town", "hundred"]
 SERVICES = ["Identity", "Ledger", "Canteen", "Access", "Journal", "Notifier"]
 
 

@@ -3,7 +3,7 @@
     ZVONOK_BIN=FOLDER python Tests/Benchmarks/town.py     runs it alone; ZVONOK_RUN and ZVONOK_PORTS name its folder and first port
 
 It starts on the saved database of a release, on the day of saving, and `town.sql` copies that school. Each page is opened without other
-load. The first opening is not timed, and must name every school.
+load. The first opening is not timed, and must name every school. `api.py` then measures the municipality's lists in the API.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
+import api
 import table
 from context import Context, scaled
 from system import ROOT, SERVICES, System
@@ -73,6 +74,8 @@ def measure() -> Iterator[table.Row]:
         for role, pages in PAGES.items():
             for name, path in pages.items():
                 yield timed(demo, demo.signed_in(role), name, path.format(town=town, caterer=caterer))
+        ((code,),) = demo.ask(f"select code from identity.school where id = '{town}'")
+        yield from api.pages(Demo(stays_connected=True), code, lambda *words: installation.command("identity", *words))
     finally:
         installation.end()
 
