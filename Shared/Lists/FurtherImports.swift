@@ -5,7 +5,7 @@ public import Postgres
 import Tables
 public import Web
 
-/// The other imports that a loaded file has columns for, for the partial `lists/further`.
+/// The later imports that a file has columns for, for the partial `lists/further`.
 ///
 /// A former operator hands over one file with the pupils, their cards, their free meals and their balances.
 public struct FurtherImports: Encodable, Sendable {
@@ -15,6 +15,8 @@ public struct FurtherImports: Encodable, Sendable {
         let permission: Permission
         /// The module that the school must have; nil for none.
         let module: String?
+        /// What it loads, as an item of a list in a sentence.
+        let subject: Sentence
         let label: Sentence
         /// The words of which a title must have one.
         let words: Set<String>
@@ -23,56 +25,76 @@ public struct FurtherImports: Encodable, Sendable {
     struct Offer: Encodable, Sendable {
         let label: String
         let target: String
+        let carried: CarriedFile
     }
 
+    /// In the order in which they are offered.
     private static let targets: [Target] = [
         Target(
-            path: "/access/schools/{school}/card-lists", permission: .manageCards, module: nil,
+            path: "/access/schools/{school}/card-lists", permission: .manageCards, module: nil, subject: Sentence("card numbers"),
             label: Sentence("Cards from this file"), words: ["карта", "карты"]),
         Target(
             path: "/canteen/schools/{school}/category-lists", permission: .giveMealCategories, module: "canteen",
-            label: Sentence("Free meals from this file"), words: ["льгота", "льготы", "категория"]),
+            subject: Sentence("rights to free meals"), label: Sentence("Free meals from this file"),
+            words: ["льгота", "льготы", "категория"]),
         Target(
             path: "/canteen/schools/{school}/balance-lists", permission: .loadOpeningBalances, module: "canteen",
-            label: Sentence("Balances from this file"), words: ["остаток", "баланс", "сальдо", "долг", "задолженность", "дебет"]),
+            subject: Sentence("balances of accounts"), label: Sentence("Balances from this file"),
+            words: ["остаток", "баланс", "сальдо", "долг", "задолженность", "дебет"]),
     ]
     /// How many rows of each sheet are searched for the titles.
     private static let headRows: Int = 20
 
-    let carried: CarriedFile
-    let offers: [Offer]
+    /// Names the columns that later imports will load; nil once this import has done its part.
+    private(set) var coming: String?
+    /// The next import that the reader may use.
+    private(set) var offer: Offer?
+    /// Names the columns whose imports the reader may not use.
+    private(set) var forOthers: String?
 
     /// Whether the import at a route reads a part of such a file.
     static func includes(_ path: String) -> Bool { targets.contains { $0.path == path } }
 
-    /// Returns nil unless the file is loaded and has columns for another import that the reader may use.
+    /// Returns nil unless the reader has uploaded the file, and it has columns for a later import.
     ///
-    /// The page then holds the whole file, with columns that its other readers may not see. So only the uploader gets an offer.
+    /// An offer holds the whole file, with columns that the page's other readers may not see.
     ///
-    /// - Parameter path: the route of the import that has loaded the file.
+    /// - Parameters:
+    ///   - path: the route of the import that shows the file; nil for the list of pupils.
+    ///   - isNothingNew: whether the preview has nothing to load, so that the next import follows it at once.
     public init?<Outcome>(
-        after upload: ImportedFile<Outcome>, at path: String? = nil, of school: UUID, _ visit: Visit, _ database: Database
+        after upload: ImportedFile<Outcome>, at path: String? = nil, isNothingNew: Bool = false, of school: UUID, _ visit: Visit,
+        _ database: Database
     ) async throws {
-        guard upload.outcome != nil, upload.content.count <= CarriedFile.maximumBytes else { return nil }
-        let allowed: [Target] = try await database.read { tx in
+        let later: [Target] = Array(Self.targets.dropFirst(Self.targets.firstIndex { $0.path == path }.map { $0 + 1 } ?? 0))
+        guard !later.isEmpty, upload.content.count <= CarriedFile.maximumBytes,
+            let sheets: [Sheet] = try? await TableFile.read(upload.content, name: upload.fileName).grids()
+        else { return nil }
+        let cells: [String] = sheets.flatMap { $0.rows.prefix(Self.headRows) }.flatMap(\.cells)
+        let words: Set<String> = Set(cells.flatMap { $0.lowercased().split { !$0.isLetter } }.map(String.init))
+        let found: [Target] = later.filter { !$0.words.isDisjoint(with: words) }
+        guard !found.isEmpty else { return nil }
+        let steps: [(target: Target, isAllowed: Bool)] = try await database.read { tx in
             let isOwn: Bool? = try tx.first(
                 "select brought_by = \(visit.viewer.personID) and is_long is not true from brought_list where id = \(upload.id)",
                 as: Bool.self)
             guard isOwn == true, let record: SchoolRecord = try Directory.school(school, in: tx) else { return [] }
-            return try Self.targets.filter { target in
-                guard target.path != path, target.module.map(record.has) != false else { return false }
-                let today: Day = record.zone.day(of: visit.now)
-                return try Directory.decide(visit.viewer, target.permission, about: .school(school), on: today, in: tx) == .allowed
+            let today: Day = record.zone.day(of: visit.now)
+            return try found.filter { $0.module.map(record.has) != false }.map { target in
+                (target, try Directory.decide(visit.viewer, target.permission, about: .school(school), on: today, in: tx) == .allowed)
             }
         }
-        guard !allowed.isEmpty, let sheets: [Sheet] = try? await TableFile.read(upload.content, name: upload.fileName).grids() else {
-            return nil
+        guard !steps.isEmpty else { return nil }
+        func subjects(_ some: [Target]) -> String { some.map { visit.tr($0.subject) }.joined(separator: ", ") }
+        guard upload.outcome != nil || isNothingNew else {
+            coming = visit.tr("Other columns are loaded in the next steps, after this list: %@.", subjects(steps.map(\.target)))
+            return
         }
-        let cells: [String] = sheets.flatMap { $0.rows.prefix(Self.headRows) }.flatMap(\.cells)
-        let words: Set<String> = Set(cells.flatMap { $0.lowercased().split { !$0.isLetter } }.map(String.init))
-        let found: [Target] = allowed.filter { !$0.words.isDisjoint(with: words) }
-        guard !found.isEmpty else { return nil }
-        offers = found.map { Offer(label: visit.tr($0.label), target: $0.path.replacing("{school}", with: school.text)) }
-        carried = CarriedFile(FormFile(name: upload.fileName, content: upload.content))
+        let file: CarriedFile = CarriedFile(FormFile(name: upload.fileName, content: upload.content))
+        offer = steps.first(where: \.isAllowed).map { step in
+            Offer(label: visit.tr(step.target.label), target: step.target.path.replacing("{school}", with: school.text), carried: file)
+        }
+        let others: [Target] = steps.filter { !$0.isAllowed }.map(\.target)
+        forOthers = others.isEmpty ? nil : visit.tr("Give this file to whoever loads the rest: %@.", subjects(others))
     }
 }

@@ -85,7 +85,9 @@ struct ListImporter: TableImporter {
             page.ask(questions, try await FormRenderer(for: visit, errors: errors))
         }
         if FurtherImports.includes(door.path) {
-            page.further = try await FurtherImports(after: list, at: door.path, of: visit.uuid("school"), visit, database)
+            let isNothingNew: Bool = !outcome.isNews && progress.loading == nil && !page.awaitsAnswer
+            page.further = try await FurtherImports(
+                after: list, at: door.path, isNothingNew: isNothingNew, of: visit.uuid("school"), visit, database)
         }
         return page
     }
