@@ -21,7 +21,7 @@ extension CanteenService {
             sale attempt cash_sale drawer_count unknown_charge sale_difference double_charge repeated_meal
             uneaten_meal shift_count shift_review relayed_sale former_class_ration former_subsidy_ration
             """,
-            .unfinished: "meal_wish replaced_wish menu_draft cycle_day caterer_day year_change carried_ration outgrown_ration",
+            .unfinished: "meal_wish replaced_wish menu_draft cycle_day caterer_day kept_menu year_change carried_ration outgrown_ration",
             .settings: "till order_rules offline_rules meal_break food_index town_category town_category_link price_decision",
             .working: """
             known_card account_hint absence_note absence known_subsidy price_list known_allowance known_refund

@@ -61,11 +61,11 @@ extension CanteenService {
             absence absence_note account_hint attempt booked_charge booked_day booked_month budget_part carried_ration cash_sale caterer_day
             child_ration class_lessons class_ration coming_meals compensated_day compensation_due complaint corrected_day cycle_day
             double_charge drawer_count food_index former_child_ration former_class_ration former_subsidy_ration freed_meal gate_confirmation
-            gate_day home_day known_allowance known_correction known_refund known_subsidy lapsed_giver meal meal_break meal_category
-            meal_entitlement meal_rate meal_wish menu menu_draft menu_due month_account month_person noted_lesson offline_rules opening_list
-            opening_row order_rules outgrown_ration overpaid_compensation portion_day price_decision price_list relayed_sale repeated_meal
-            replaced_wish sale sale_difference sales_comparison shift_count shift_review stale_order struck_day subsidy_ration town_category
-            town_category_link uneaten_meal unknown_charge withdrawn_menu year_change
+            gate_day home_day kept_menu known_allowance known_correction known_refund known_subsidy lapsed_giver meal meal_break
+            meal_category meal_entitlement meal_rate meal_wish menu menu_draft menu_due month_account month_person noted_lesson
+            offline_rules opening_list opening_row order_rules outgrown_ration overpaid_compensation portion_day price_decision price_list
+            relayed_sale repeated_meal replaced_wish sale sale_difference sales_comparison shift_count shift_review stale_order struck_day
+            subsidy_ration town_category town_category_link uneaten_meal unknown_charge withdrawn_menu year_change
             """)
 
     private struct DietEntry: Decodable {

@@ -29,7 +29,9 @@ struct FollowAdmissions: ScheduledJob {
             try Set(Self.stale(at: Directory.openSchools(at: now, in: tx), now: now, in: tx).map(\.school)).sorted()
         }
         return try await Round.shareSchools(schools, in: database) { school in
-            try await database.transaction { [outbox] in try Self.run(at: [school], now: now, in: $0, outbox) }
+            let changed: Int = try await database.transaction { [outbox] in try Self.run(at: [school], now: now, in: $0, outbox) }
+            await CanteenNews.ordersChanged.tell(database)
+            return changed
         }
     }
 
@@ -37,26 +39,39 @@ struct FollowAdmissions: ScheduledJob {
     @discardableResult
     static func run(at schools: [UUID], now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {
         var changed: Int = 0
-        for menu in try stale(at: Directory.schools(schools, in: tx), now: now, in: tx) {
+        let records: [SchoolRecord] = try Directory.schools(schools, in: tx)
+        let due: [UUID: [CateredMenu]] = try Dictionary(grouping: stale(at: records, now: now, in: tx), by: \.school)
+        for school in records.sorted(by: { $0.id < $1.id }) {
+            guard let menus: [CateredMenu] = due[school.id] else { continue }
             // A caterer publishes under the same lock.
-            try CyclicMenu.lock(menu.school, in: tx)
-            if try menu.isWithdrawn ? restore(menu, in: tx, outbox) : withdraw(menu, in: tx, outbox) { changed += 1 }
+            try CyclicMenu.lock(school.id, in: tx)
+            for menu in menus where !menu.isWithdrawn {
+                if try withdraw(menu, in: tx, outbox) { changed += 1 }
+            }
+            // A withdrawal may have freed a day for another caterer's menu.
+            for menu in try stale(at: [school], now: now, in: tx) where menu.isWithdrawn {
+                if try restore(menu, in: tx, outbox) { changed += 1 }
+            }
         }
         return changed
     }
 
-    /// Returns the days after today that are published without an admission, or withdrawn in spite of one, by school and day.
+    /// Returns the menus that are published without an admission after today, and the kept ones that can return from today on.
+    ///
+    /// A day that the kitchen has withdrawn itself gets no kept menu. Of one day's menus, the latest comes first.
     private static func stale(at schools: [SchoolRecord], now: Date, in tx: borrowing Transaction) throws -> [CateredMenu] {
         let records: [UUID: SchoolRecord] = Dictionary(schools.map { ($0.id, $0) }) { $1 }
-        let coming: SQL = "school_id = school.id and day > school.today and caterer_id is not null"
         let menus: [CateredMenu] = try tx.records(
             """
             select school.id, m.day, m.caterer_id, m.is_withdrawn
             from unnest(\(schools.map(\.id)), \(schools.map { $0.zone.day(of: now) })) as school (id, today)
             cross join lateral (
-                select day, caterer_id, false as is_withdrawn from menu where \(coming)
-                union all select day, caterer_id, true from withdrawn_menu where \(coming)) m
-            order by school.id, m.day
+                select day, caterer_id, version, false as is_withdrawn from menu
+                where school_id = school.id and day > school.today and caterer_id is not null
+                union all
+                select day, k.caterer_id, k.version, true from kept_menu k join withdrawn_menu w using (school_id, day)
+                where school_id = school.id and day >= school.today and w.caterer_id is not null) m
+            order by school.id, m.day, m.version desc
             """
         ) { try CateredMenu(school: $0["id"], day: $0["day"], caterer: $0["caterer_id"], isWithdrawn: $0["is_withdrawn"]) }
         return menus.filter { records[$0.school]?.admits(caterer: $0.caterer, on: $0.day) == $0.isWithdrawn }
@@ -70,17 +85,23 @@ struct FollowAdmissions: ScheduledJob {
             """, as: UUID.self, Int64.self)
         guard let (id, next) = locked, try !WithdrawMenu.isSold(at: menu.school, on: menu.day, in: tx) else { return false }
         let meals: [DraftMeal] = try MenuOfDay.meals(school: menu.school, day: menu.day, in: tx).map(DraftMeal.init)
-        try WithdrawMenu.remove(id, as: next, at: menu.school, on: menu.day, keeping: (menu.caterer, meals), in: tx, outbox)
+        try tx.execute(
+            """
+            insert into kept_menu (school_id, day, caterer_id, version, meals)
+            values (\(menu.school), \(menu.day), \(menu.caterer), \(next), \(JSON(meals)))
+            on conflict (school_id, day, caterer_id) do update set version = excluded.version, meals = excluded.meals
+            """)
+        try WithdrawMenu.remove(id, as: next, at: menu.school, on: menu.day, of: menu.caterer, in: tx, outbox)
         // The successor must not be told to cook these dishes.
         try CountPortions.forget(menu.day, of: menu.school, in: tx)
         return true
     }
 
     private static func restore(_ menu: CateredMenu, in tx: borrowing Transaction, _ outbox: Outbox) throws -> Bool {
-        let kept: JSON<[DraftMeal]>? = try tx.first(
-            "select meals from withdrawn_menu where school_id = \(menu.school) and day = \(menu.day) and caterer_id = \(menu.caterer)",
-            as: JSON<[DraftMeal]>.self)
+        let row: SQL = "kept_menu where school_id = \(menu.school) and day = \(menu.day) and caterer_id = \(menu.caterer)"
+        let kept: JSON<[DraftMeal]>? = try tx.first("select meals from \(row)", as: JSON<[DraftMeal]>.self)
         guard let kept, try ImportMenu.claim(menu.day, at: menu.school, in: tx) else { return false }
+        try tx.execute("delete from \(row)")
         try ImportMenu.save(menu.day, kept.value.compactMap(\.served), school: menu.school, caterer: menu.caterer, in: tx, outbox: outbox)
         CanteenNews.ordersChanged.note([menu.school])
         return true

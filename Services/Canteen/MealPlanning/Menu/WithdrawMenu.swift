@@ -36,18 +36,17 @@ struct WithdrawMenu {
 
     /// Deletes a locked menu, and tells the other services that it has ended.
     ///
-    /// - Parameter kept: the caterer and his meals, where the menu goes because he is not admitted on its day.
+    /// - Parameter caterer: its author, if the menu goes because he is not admitted on its day.
     static func remove(
-        _ menu: UUID, as next: Int64, at school: UUID, on day: Day, keeping kept: (caterer: UUID, meals: [DraftMeal])? = nil,
+        _ menu: UUID, as next: Int64, at school: UUID, on day: Day, of caterer: UUID? = nil,
         in transaction: borrowing Transaction, _ outbox: Outbox
     ) throws {
         try transaction.execute("delete from menu where id = \(menu)")
         let version = try transaction.first(
             """
-            insert into withdrawn_menu as known (id, school_id, day, version, caterer_id, meals)
-            values (\(menu), \(school), \(day), \(next), \(kept?.caterer), \(kept.map { JSON($0.meals) }))
-            on conflict (id) do update set version = greatest(known.version + 1, excluded.version), caterer_id = excluded.caterer_id,
-                meals = excluded.meals
+            insert into withdrawn_menu as known (id, school_id, day, version, caterer_id)
+            values (\(menu), \(school), \(day), \(next), \(caterer))
+            on conflict (id) do update set version = greatest(known.version + 1, excluded.version), caterer_id = excluded.caterer_id
             returning version
             """, as: Int64.self)
         let told = try MenuOfDay.told(menu, version: version ?? next, school: school, day: day, meals: [], in: transaction)
