@@ -9,6 +9,8 @@ struct KitchenWeek: Sendable {
     let rules: OrderRules
     /// The nearest days with a menu around the day.
     let neighbours: (before: Day?, after: Day?)
+    /// The days whose menu was withdrawn, and that have no other yet.
+    let withdrawn: Set<Day>
     /// Whether one of the children who were asked about changes his place in that week or later.
     let hasMoves: Bool
     /// The last day of the reader's rights, for each of those children for whom they end.
@@ -25,9 +27,12 @@ struct KitchenWeek: Sendable {
         }
     }
 
-    /// Returns the nearest days with a menu around the day that was asked for, or a later one.
-    func neighbours(of day: Day) -> (before: Day?, after: Day?) {
-        let known: [Day] = Array(calendar.served) + [neighbours.before, neighbours.after].compactMap(\.self)
+    /// Returns the days from today on whose orders wait for a new menu.
+    func waiting(from today: Day) -> Set<Day> { withdrawn.filter { $0 >= today && !calendar.isDayOff($0) } }
+
+    /// Returns the nearest days that have a menu or wait for one, around the day that was asked for or a later one.
+    func neighbours(of day: Day, today: Day) -> (before: Day?, after: Day?) {
+        let known: [Day] = Array(calendar.served.union(waiting(from: today))) + [neighbours.before, neighbours.after].compactMap(\.self)
         return (known.filter { $0 < day }.max(), known.filter { $0 > day }.min())
     }
 
@@ -41,6 +46,9 @@ struct KitchenWeek: Sendable {
             """
             select school.id, \(MealCalendar.columns(from: day.monday, through: day.monday + lookAhead)),
                 \(MenuOfDay.neighbourColumns(of: day)),
+                array(
+                    select day from withdrawn_menu
+                    where school_id = school.id and day between \(day.monday) and \(day.monday + lookAhead)) as withdrawn_days,
                 \(OrderRules.columns), \(Directory.changesPlace(of: children, from: day.monday)) as has_moves,
                 array(select child_id from \(endings)) as ending_for, array(select until_on from \(endings)) as ending_on
             from unnest(\(schools)) as school (id) left join order_rules on order_rules.school_id = school.id
@@ -48,7 +56,7 @@ struct KitchenWeek: Sendable {
         ) { row in
             let week = try KitchenWeek(
                 calendar: MealCalendar(row: row), rules: OrderRules(row: row), neighbours: (row["day_before"], row["day_after"]),
-                hasMoves: row["has_moves"],
+                withdrawn: Set(row["withdrawn_days", as: [Day].self]), hasMoves: row["has_moves"],
                 rightsEnd: Dictionary(zip(row["ending_for", as: [UUID].self], row["ending_on", as: [Day].self])) { $1 })
             return (try row["id", as: UUID.self], week)
         }

@@ -34,6 +34,8 @@ struct MealOnPage: Encodable, Sendable, Equatable {
     var shares: String?
     /// What the family pays; nil where that is the whole price.
     var share: String?
+    /// What becomes of an order for a meal that the menu lacks.
+    var unservedNote: String?
 
     init(_ meal: PublishedMeal, saysRation: Bool, state: String? = nil, order: OrderButton? = nil, diets: [Diet] = [], _ visit: Visit) {
         summary = meal.dishes.map(\.name).joined(separator: ", ")

@@ -25,6 +25,8 @@ struct MealsPage: Page {
         let name: String?
         let accent: String
         let meals: [MealOnPage]
+        /// His orders for which the menu has no meal.
+        let unserved: [MealOnPage]
         /// Said where the menu has nothing for the child's class.
         let isNone: Bool
         /// Whether that is because the child's school has no menu for the day at all.
@@ -105,21 +107,24 @@ extension MealsPage {
         deadline = different.count == 1 ? different.first : nil
         let next = day == visit.today && deadlines.contains { $0?.isOpen == false } ? read.neighbours.after : nil
         nextDay = next.map { "\(visit.path)?day=\($0)" }
-        tables = read.served.isEmpty ? [] : Self.tables(read, kids, deadlines.map { different.count > 1 ? $0?.words : nil }, visit)
+        let isBare: Bool = read.served.isEmpty && read.unserved.isEmpty
+        tables = isBare ? [] : Self.tables(read, kids, deadlines.map { different.count > 1 ? $0?.words : nil }, visit)
         let own = Set(read.places.map(\.served.id))
         others = read.served.filter { !own.contains($0.id) }.map { MealOnPage($0.meal, saysRation: true, visit) }
         isOthersOpen = own.isEmpty
         isEmpty = read.served.isEmpty
-        noMenu =
-            read.isDayOff
-            ? .dayOff(visit) : .empty(visit.tr("No menu for this day"), visit.tr("The kitchen has not published one, or the school is closed."))
+        let reason: String =
+            read.isWithdrawn
+            ? visit.tr("It was withdrawn, and a new one is not published yet.")
+            : visit.tr("The kitchen has not published one, or the school is closed.")
+        noMenu = read.isDayOff ? .dayOff(visit) : .empty(visit.tr("No menu for this day"), reason)
         contacts = read.contacts.map { Contact(question: $0.question, name: $0.name, phone: $0.phone.isEmpty ? nil : $0.phone) }
     }
 
     /// Nil where there is nothing that the reader could order for the child, and on a day that has passed.
     private static func deadline(of child: ChildRecord, _ read: Reading, _ visit: Visit) -> (words: String, isOpen: Bool)? {
         guard read.day >= visit.today, read.mayOrder.contains(child.id), !read.afterRights.contains(child.id),
-            let place = read.places.first(where: { $0.child.id == child.id }), !place.isKeptHome,
+            let place = (read.places + read.unserved).first(where: { $0.child.id == child.id }), !place.isKeptHome,
             let rules = read.rules[child.schoolID]?.ofShift(place.shift)
         else { return nil }
         let zone = read.zones[child.schoolID] ?? visit.zone
@@ -140,28 +145,32 @@ extension MealsPage {
             let endedOrders: [String] = ended.map { meal in
                 visit.tr("%@: the former class's order does not hold, because the new class learns in another shift.", visit.tr(meal.title))
             }
+            let hasMenu: Bool = read.schoolsWithMenu.contains(child.schoolID)
+            func row(of place: Place) -> MealOnPage {
+                let isServed: Bool = places.contains { $0.meal == place.meal }
+                let share: Money = isServed ? place.familyShare(among: places, read.coverage[child.id]) : .zero
+                var meal: MealOnPage = MealOnPage(
+                    place.served.meal, saysRation: false,
+                    state: place.state(
+                        read.day, read.rules[child.schoolID], share: share, hidesAbsence: read.hidesAbsence.contains(child.id), visit),
+                    order: read.mayOrder.contains(child.id) && !isAfterRights
+                        ? OrderButton(place, read.day, read.rules[child.schoolID], read.zones[child.schoolID] ?? visit.zone, visit)
+                        : nil,
+                    // What he must not eat is read by those who feed him, not by everybody who may read the menu.
+                    diets: read.mayOrder.contains(child.id) ? place.diets : [], visit)
+                meal.row = OrderDone.row(of: child.id, place.meal)
+                meal.shares = isServed ? place.shares(visit) : nil
+                meal.share = share == place.served.meal.price ? nil : visit.format.money(share)
+                meal.done = OrderDone(place, read.day, meal.order, visit)
+                meal.unservedNote = isServed ? nil : UnservedOrders.note(on: place, hasMenu: hasMenu, visit)
+                return meal
+            }
+            let unserved: [Place] = read.unserved.filter { $0.child.id == child.id }
             return Table(
                 id: "table-\(index)", name: read.children.count == 1 ? nil : child.name?.given ?? child.pupilCode,
-                accent: child.accent.rawValue,
-                meals: places.map { place in
-                    let share: Money = place.familyShare(among: places, read.coverage[child.id])
-                    var meal = MealOnPage(
-                        place.served.meal, saysRation: false,
-                        state: place.state(
-                            read.day, read.rules[child.schoolID], share: share,
-                            hidesAbsence: read.hidesAbsence.contains(child.id), visit),
-                        order: read.mayOrder.contains(child.id) && !isAfterRights
-                            ? OrderButton(place, read.day, read.rules[child.schoolID], read.zones[child.schoolID] ?? visit.zone, visit)
-                            : nil,
-                        // What he must not eat is read by those who feed him, not by everybody who may read the menu.
-                        diets: read.mayOrder.contains(child.id) ? place.diets : [], visit)
-                    meal.row = OrderDone.row(of: child.id, place.meal)
-                    meal.shares = place.shares(visit)
-                    meal.share = share == place.served.meal.price ? nil : visit.format.money(share)
-                    meal.done = OrderDone(place, read.day, meal.order, visit)
-                    return meal
-                }, isNone: places.isEmpty && !isDayOff && !isGone,
-                isWithoutMenu: !read.schoolsWithMenu.contains(child.schoolID),
+                accent: child.accent.rawValue, meals: places.map(row), unserved: unserved.map(row),
+                isNone: places.isEmpty && !isDayOff && !isGone && (hasMenu || unserved.isEmpty),
+                isWithoutMenu: !hasMenu,
                 isDayOff: isDayOff, isOnHoliday: isDayOff && home?.day.homePeriod?.kind == .holidays,
                 isAfterRights: isAfterRights && !places.isEmpty, isGone: isGone, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit),
                 links: kids[index], deadline: deadlines[index], endedOrders: isGone ? [] : endedOrders)
@@ -183,6 +192,9 @@ extension MealsPage {
         let day: Day
         /// Each child's own meals, with what is ordered.
         let places: [Place]
+        let unserved: [Place]
+        /// Whether one of the schools has lost its menu of the day, and has no other yet.
+        let isWithdrawn: Bool
         let rules: [UUID: OrderRules]
         let zones: [UUID: SchoolZone]
         let neighbours: (before: Day?, after: Day?)
@@ -250,19 +262,23 @@ extension MealsPage {
             let calendars = kitchens.filter { schools.contains($0.key) }.mapValues(\.calendar)
             let eaters = try Eater.of(children, on: day, in: tx)
             gone = Set(eaters.filter(\.value.isAway).keys)
-            let week: Week = try Week(of: children, eaters, moves, kitchens.mapValues(\.calendar), around: day, in: tx)
+            let week: Week = try Week(of: children, eaters, moves, kitchens, around: day, today: visit.today, in: tx)
+            let waiting: Set<UUID> = Set(schools.filter { kitchens[$0]?.waiting(from: visit.today).contains(day) == true })
             var places: [Place] = []
-            if !children.isEmpty, !served.isEmpty {
-                let recorded = try MealRecords(
-                    of: children.map(\.id), at: schools, on: day, orders: week.orders[day], in: tx)
+            var possible: [Place] = []
+            if !children.isEmpty, !served.isEmpty || !waiting.isEmpty {
+                let recorded: MealRecords = try MealRecords(of: children.map(\.id), at: schools, on: day, orders: week.orders[day], in: tx)
                 for (school, own) in Dictionary(grouping: children, by: \.schoolID) {
-                    places +=
-                        Places(
-                            of: own, school: school, on: day, served: served[school] ?? [], eaters: eaters,
-                            calendar: calendars[school] ?? MealCalendar(), records: recorded
-                        ).all
+                    let calendar: MealCalendar = calendars[school] ?? MealCalendar()
+                    func all(of menu: [MenuOfDay.Served]) -> [Place] {
+                        Places(of: own, school: school, on: day, served: menu, eaters: eaters, calendar: calendar, records: recorded).all
+                    }
+                    places += all(of: served[school] ?? [])
+                    if waiting.contains(school) || served[school] != nil && day >= visit.today { possible += all(of: UnservedOrders.menu) }
                 }
             }
+            unserved = UnservedOrders.among(possible, besides: places, visit)
+            isWithdrawn = !waiting.isEmpty
             coverage = try Self.coverage(of: places, on: day, in: tx)
             contacts = try Directory.schools(schools, in: tx).flatMap(\.contacts).filter(\.isAboutMeals)
             (self.day, self.calendars, self.places, rules) = (day, calendars, places, kitchens.mapValues(\.rules))
@@ -275,7 +291,7 @@ extension MealsPage {
             orders = week.orders[day]
             schoolsWithMenu = Set(served.filter { !$0.value.isEmpty }.keys)
             // The nearest days on which any of the children's schools has a menu.
-            let around = kitchens.values.map { $0.neighbours(of: day) }
+            let around = kitchens.values.map { $0.neighbours(of: day, today: visit.today) }
             neighbours = (before: around.compactMap(\.before).max(), after: around.compactMap(\.after).min())
         }
 
@@ -312,10 +328,12 @@ extension MealsPage {
         var orders: [Day: MealOrders] = [:]
 
         init(
-            of children: [ChildRecord], _ eaters: [UUID: Eater], _ moves: FamilyPlaces, _ calendars: [UUID: MealCalendar],
-            around day: Day, in tx: borrowing Transaction
+            of children: [ChildRecord], _ eaters: [UUID: Eater], _ moves: FamilyPlaces, _ kitchens: [UUID: KitchenWeek],
+            around day: Day, today: Day, in tx: borrowing Transaction
         ) throws {
             guard !children.isEmpty else { return }
+            let calendars: [UUID: MealCalendar] = kitchens.mapValues(\.calendar)
+            let waiting: [UUID: Set<Day>] = kitchens.mapValues { $0.waiting(from: today) }
             let schools = moves.schools.union(children.map(\.schoolID)).sorted()
             let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 6, in: tx)
             let read = try MealOrders.ofDays(
@@ -327,10 +345,12 @@ extension MealsPage {
                 var atHome: Set<Day> = []
                 let seats: [Day: FamilyPlaces.Seat] = try moves.seats(of: child, eaters[child.id] ?? Eater(), in: tx)
                 for (day, seat) in seats {
-                    guard let menu = served[seat.school]?[day], calendars[seat.school]?.isDayOff(day, for: seat.schoolClass) != true
+                    let standIn: [MenuOfDay.Served]? = waiting[seat.school]?.contains(day) == true ? UnservedOrders.menu : nil
+                    guard let menu = served[seat.school]?[day] ?? standIn,
+                        calendars[seat.school]?.isDayOff(day, for: seat.schoolClass) != true
                     else { continue }
                     let own: [PublishedMeal] = seat.eater.meals(of: menu).map(\.meal)
-                    eaten[day] = own
+                    eaten[day] = served[seat.school]?[day] == nil ? nil : own
                     guard !own.isEmpty else { continue }
                     let isAway: Bool = read.away[child.id]?.contains(day) == true
                     let home: StayingHome? = calendars[seat.school]?.home(on: day, of: seat.schoolClass, pupil: child.id)

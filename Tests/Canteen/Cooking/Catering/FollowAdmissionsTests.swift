@@ -105,6 +105,46 @@ import Testing
         }
     }
 
+    @Test("CT-7: his menu returns after the successor's is withdrawn, in any order of the edits", arguments: 0..<3)
+    func undoneChange(order: Int) async throws {
+        try await canteen.open()
+        let old: CatererAdmission = CatererAdmission(catererID: former, first: canteen.today - 30)
+        let new: CatererAdmission = CatererAdmission(catererID: successor, first: canteen.today + 1)
+        let soup: [PublishedMeal] = try await serve("Суп", on: monday, by: former)
+        try await admit([new], version: 2)
+        let pilaf: [PublishedMeal] = try await serve("Плов", on: monday, by: successor)
+        let between: [[CatererAdmission]] = [[], [old, new], [new]]
+        try await admit(between[order], version: 3)
+        try await admit([old], version: 4)
+        try await expectEqual(meals(on: monday), soup)
+        try await admit([new], version: 5)
+        try await expectEqual(meals(on: monday), pilaf)
+    }
+
+    @Test("CT-7: a family sees and cancels an order whose menu is withdrawn, and is told of a meal that the new menu lacks")
+    func keptOrders() async throws {
+        try await Counter.story(canteen) { counter in
+            try await serve("Солянка", on: monday, by: former)
+            for meal in [MealKind.breakfast, .lunch] { try await canteen.order(monday, meal, at: canteen.morning) }
+            try await admit([CatererAdmission(catererID: successor, first: canteen.today + 1)], version: 2)
+            let mother: Browser = try await counter.reader(canteen.mother)
+            func count(_ words: String) async throws -> Int {
+                try await mother.get("/canteen/meals?day=\(monday.iso)").body.components(separatedBy: words).count - 1
+            }
+            try await expectEqual([count("Заказ сохранён"), count("Отменить на этот день"), count("школа закрыта")], [2, 2, 0])
+
+            let orders: String = "/canteen/children/\(canteen.masha.text)/orders"
+            let cancelling: [String: String] = ["day": monday.iso, "meal": "lunch", "wanted": "no", "until": "day"]
+            let back: String = try await #require(mother.post(orders, cancelling).location)
+            try await expect(mother.get(String(back.prefix { $0 != "#" })).body.contains("\(orders)/undoing"))
+            try await expectEqual(count("Заказ сохранён"), 1)
+
+            try await serve("Плов", on: monday, by: successor)
+            try await expectEqual([count("Заказ сохранён"), count("такого приёма пищи нет")], [0, 1])
+            try await expectEqual(canteen.places(monday).filter(\.isOrdered).count, 0)
+        }
+    }
+
     @Test("CT-7: a day with a sale keeps its menu") func sold() async throws {
         try await canteen.open()
         let soup: [PublishedMeal] = try await serve("Суп", on: monday, by: former)
