@@ -53,12 +53,7 @@ struct CatererPortionsPage: Page {
 extension CatererPortionsPage {
     init(of caterer: UUID, for visit: Visit, in tx: borrowing Transaction) throws {
         let admitted: AdmittedDays = try AdmittedDays(of: caterer, in: tx)
-        let mealDays: [(Day, Bool)] = try tx.rows(
-            """
-            select p.day, bool_or(p.day > admitted.today) as is_coming from \(admitted.table(at: visit.now))
-            join portion_day p on p.school_id = admitted.school_id and p.day between admitted.first_on and admitted.last_on
-            where p.state <> 'dayOff' group by p.day order by p.day
-            """, as: Day.self, Bool.self)
+        let mealDays: [(Day, Bool)] = try Self.mealDays(admitted, at: visit.now, in: tx)
         let shown: Day = visit.query(CanteenInputs.day) ?? mealDays.first { $0.1 }?.0 ?? visit.today + 1
         let own: [SchoolRecord] = admitted.schools(on: shown)
         let stored: [UUID: PortionDay] = try PortionDay.of(own, at: visit.now, on: { _ in shown }, in: tx)
@@ -89,6 +84,28 @@ extension CatererPortionsPage {
         counted = counts.countedWords(visit)
         nothing = .empty(
             visit.tr("No school on this day"), visit.tr("A school appears here for the days for which its director admits you."))
+    }
+
+    /// Returns the days with meals in their order, each with whether it is after today at some school.
+    ///
+    /// The schools' calendars are not read. So a day that awaits its count has meals if it is a weekday, or has or had a menu.
+    private static func mealDays(_ admitted: AdmittedDays, at now: Date, in tx: borrowing Transaction) throws -> [(Day, Bool)] {
+        let feeding: [UUID] = admitted.schools.filter { $0.has(module: "canteen") }.map(\.id)
+        let same: SQL = "school_id = admitted.school_id and day = coming.day offset 0"
+        return try tx.rows(
+            """
+            select own.day, bool_or(own.day > admitted.today) as is_coming from \(admitted.table(at: now))
+            cross join lateral (
+                select day from portion_day where school_id = admitted.school_id and state <> 'dayOff'
+                union all
+                select coming.day from (
+                    select admitted.today + ahead from generate_series(0, \(CountPortions.daysAhead)::int) ahead) coming (day)
+                where admitted.school_id = any(\(feeding)) and not exists (select from portion_day where \(same))
+                    and (extract(isodow from coming.day) <= 5 or exists (select from menu where \(same))
+                        or exists (select from withdrawn_menu where \(same)))
+            ) own
+            where own.day between admitted.first_on and admitted.last_on group by own.day order by own.day
+            """, as: Day.self, Bool.self)
     }
 
     /// Returns the dishes by school as a file.

@@ -21,7 +21,8 @@ import Testing
 
         struct Meal: Decodable { let dishes: [Dish] }
         struct School: Decodable { let portions: Int? }
-        struct Row: Decodable { let cells: [Int] }
+        struct Cell: Decodable { let portions: Int }
+        struct Row: Decodable { let cells: [Cell] }
         struct Table: Decodable { let rows: [Row] }
 
         let table: Table
@@ -136,7 +137,7 @@ import Testing
             expectEqual(page.dishes, ["борщ 3 0,7"])
             expectEqual(page.schools.map(\.portions), [2, 1, nil])
             expectEqual(page.missingMenus, "Школа № 9")
-            expectEqual(page.table.rows.map(\.cells), [[2], [1], []])
+            expectEqual(page.table.rows.map { $0.cells.map(\.portions) }, [[2], [1], []])
 
             try await serve("Плов,200", at: third.school, on: monday, to: [third.pupil])
             let uncounted: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
@@ -144,10 +145,28 @@ import Testing
             try await count()
             let whole: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
             expectEqual(whole.dishes, ["борщ 3 0,7", "плов 1 0,2"])
-            expectEqual(whole.table.rows.map(\.cells), [[2, 0], [1, 0], [0, 1]])
+            expectEqual(whole.table.rows.map { $0.cells.map(\.portions) }, [[2, 0], [1, 0], [0, 1]])
             let file: Data = try await counter.reader(manager).bytes("/canteen/caterers/\(caterer.text)/portions.xlsx")
             expect(file.starts(with: Data("PK".utf8)))
             try await expect(counter.reader(manager).get("/canteen/caterer").body.contains("Плов"))
+        }
+    }
+
+    @Test("CT-6: a day with meals opens while it awaits its count, and a weekend does not") func uncounted() async throws {
+        try await Counter.story(canteen) { counter in
+            try await found()
+            try await serve("Борщ,250", at: canteen.school, on: monday, to: [canteen.masha])
+            let office: Browser = try await counter.reader(manager)
+            for _ in 1...2 {
+                let page: Caterer = try await read("/canteen/caterer.json", by: manager, counter)
+                expectEqual(page.day, monday.iso)
+                let html: String = try await office.get("/canteen/caterer").body
+                expect(html.contains("Порции подсчитываются") && html.contains("day=\((monday + 1).iso)"))
+                try await count()
+                try await canteen.database.transaction { tx in
+                    for day in [monday, monday + 1] { try CountPortions.forget(day, of: canteen.school, in: tx) }
+                }
+            }
         }
     }
 
