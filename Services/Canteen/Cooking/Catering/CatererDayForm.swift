@@ -57,7 +57,7 @@ struct CatererDayForm {
         let publication: PublishCateredDays = PublishCateredDays(plan: change.day.plan, days: change.day.isPublished ? [day] : [])
         let results: PublishCateredDays.Results = try await publication.run(at: change.day.schools, now: visit.now, database, outbox)
         let saved: CatererDayPage.Saved = CatererDayPage.Saved(
-            report: results.isEmpty ? nil : PublicationReport(results, on: day, visit), isDishReplaced: change.isDishReplaced)
+            report: results.isEmpty ? nil : PublicationReport(results, on: day, visit), isDishReplaced: change.isDishReplaced, meal: key)
         return .page(try await CatererDayPage(for: visit, database, saved: saved), .ok)
     }
 

@@ -11,6 +11,16 @@ struct CatererDayPage: Page {
         /// Nil if the day is not published yet.
         let report: PublicationReport?
         let isDishReplaced: Bool
+        /// The key of the meal.
+        let meal: String
+    }
+
+    struct Meal: Encodable, Sendable {
+        /// The names of its dishes in one line.
+        let summary: String
+        /// Whether its table is unfolded: it is the only one, has an error, or has a new dish whose cells are to be checked.
+        let isShown: Bool
+        let block: DraftPage.Block
     }
 
     private static let outdated: Input<Bool> = Input.tick("outdated", value: "1")
@@ -30,7 +40,7 @@ struct CatererDayPage: Page {
     let isOutdated: Bool
     let saved: Saved?
     /// Empty if the day cannot be changed.
-    let blocks: [DraftPage.Block]
+    let meals: [Meal]
     let known: [String]
     let sections: [String] = FoodSection.usual
     let ticks: [AllergenTick]
@@ -63,7 +73,13 @@ struct CatererDayPage: Page {
         isOffCycle = read.plan.isChanged(day)
         isOutdated = saved == nil && visit.isAsked(Self.outdated)
         self.saved = saved
-        blocks = read.isChangeable ? DraftPage.Block.all(of: read.meals, form, offersAnother: false) : []
+        let blocks: [DraftPage.Block] = read.isChangeable ? DraftPage.Block.all(of: read.meals, form, offersAnother: false) : []
+        meals = blocks.map { block in
+            let dishes: [DraftDish] = read.meals.first { $0.key == block.key }?.dishes ?? []
+            let hasNewDish: Bool = saved?.isDishReplaced == true && saved?.meal == block.key
+            return Meal(
+                summary: dishes.map(\.name).joined(separator: ", "), isShown: block.isOpen || blocks.count == 1 || hasNewDish, block: block)
+        }
         known = names
         ticks = AllergenTick.all(form.ifSent(false))
         nothing = .empty(visit.tr("Nothing to change on this day"), visit.tr("It is over, has no dishes, or no school admits you on it."))

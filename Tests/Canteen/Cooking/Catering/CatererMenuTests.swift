@@ -273,7 +273,7 @@ import Testing
         }
     }
 
-    @Test("CT-7: one press publishes the week, or nothing while a price is missing") func week() async throws {
+    @Test("CT-7: one press publishes the week's school days, or nothing while a price is missing") func week() async throws {
         try await Counter.story(canteen) { counter in
             try await found()
             let own: UUID = try await school(8)
@@ -281,13 +281,15 @@ import Testing
             try await serve(Self.lunch("Щи"), at: own, on: monday + 2)
             let reader: Browser = try await counter.reader(manager)
             func press(fridayFor price: Money?) async throws -> Browser.Seen {
-                let days: [Int: [DraftMeal]] = (1...5).reduce(into: [:]) { $0[$1] = [Self.lunch("Суп", price: $1 == 5 ? price : .zero)] }
+                let days: [Int: [DraftMeal]] = (1...5).reduce(into: [:]) {
+                    $0[$1] = [Self.lunch("Суп \($1)", price: $1 == 5 ? price : .zero)]
+                }
                 try await canteen.database.transaction { try CyclicMenu.replace("1-4 классы", with: days, school: caterer, in: $0) }
                 return try await reader.post(root + "/menu", ["day": (monday + 1).iso, "whole-week": "yes"], accept: "application/json")
             }
             func counts() async throws -> [Int] {
                 let published: [UUID] = try await canteen.database.rows(
-                    "select school_id from menu where caterer_id is not null and version = 1 and day < \(monday + 5)", as: UUID.self)
+                    "select school_id from menu where caterer_id is not null and version = 1", as: UUID.self)
                 return [canteen.school, own, leaving].map { school in published.count { $0 == school } }
             }
             try await expectEqual(press(fridayFor: nil).status, .unprocessableContent)
@@ -298,6 +300,11 @@ import Testing
                 expectEqual(report.leftOut.map { $0.contains("№ 8") }, [true])
                 try await expectEqual(counts(), [5, 4, 2])
             }
+            let served: [Day: [MenuOfDay.Served]] = try await canteen.database.read {
+                try MenuOfDay.served(school: canteen.school, from: monday, until: monday + 6, in: $0)
+            }
+            let names: [String?] = (0...6).map { served[monday + $0]?.first?.meal.dishes.first?.name }
+            expectEqual(names, ["Суп 1", "Суп 2", "Суп 3", "Суп 4", "Суп 5", nil, nil])
         }
     }
 
@@ -337,7 +344,8 @@ import Testing
             let replacing: [String: String] = try await form("Омлет", price: "55", allergens: "молоко")
             for _ in 1...2 { _ = try await reader.post(root + "/menu/day", replacing) }
             try await expectEqual(served(), ["Омлет 5500 "])
-            _ = try await reader.post(root + "/menu/day", form("Омлет", price: "55", allergens: "яйца"))
+            let saved: String = try await reader.post(root + "/menu/day", form("Омлет", price: "55", allergens: "яйца")).body
+            expect(saved.contains("Изменение сохранено.") && saved.contains("id=\"meal-0\" open"))
             let counted: [JSON<[PortionDay.Meal]>] = try await canteen.database.rows(
                 "select meals from portion_day where day = \(monday)", as: JSON<[PortionDay.Meal]>.self)
             expectEqual(counted.flatMap(\.value).flatMap(\.dishes).map { "\($0.name) \($0.portions)" }, ["Омлет 1"])
