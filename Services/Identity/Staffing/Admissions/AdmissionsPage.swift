@@ -102,7 +102,11 @@ struct AdmissionsPage: Page {
             last: form.field(inputs.last, .some(one.days.last), id: "last-\(one.id.text)"),
             removal: Confirmation(
                 id: "end-\(one.id.text)", button: visit.tr("Remove the admission"), heading: one.catererName,
-                sentence: visit.tr("The caterer loses all these days, past ones too. If his work has ended, set the last day instead."),
+                sentence: [
+                    visit.tr("The caterer loses all these days, past ones too."),
+                    visit.tr("Without any admission he reads no acts and credits no payments, even if he holds the parents' money."),
+                    visit.tr("If his work has ended, the usual way is to set the last day."),
+                ].joined(separator: " "),
                 action: Routes.address("/identity/schools/{school}/admissions/{admission}/end", school, one.id),
                 decision: visit.tr("Remove the admission")))
     }

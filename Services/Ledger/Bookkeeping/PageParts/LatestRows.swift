@@ -7,11 +7,12 @@ struct LatestRows: Sendable {
 
     /// The page's number, counted from 1.
     let number: Int
-    let count: Int = rowsOfPage
+    let count: Int
 
     var offset: Int { (number - 1) * count }
 
-    init(for visit: Visit) {
+    init(for visit: Visit, count: Int = rowsOfPage) {
+        self.count = count
         number = visit.query(Self.page) ?? 1
     }
 

@@ -29,7 +29,8 @@ struct CatererContractPage: Page {
     let payments: [Payment]
     /// What he is owed or owes as a holder of the parents' money. It is no part of `debt`.
     let balances: [Payment]
-    let isHolder: Bool
+    /// Their sums; nil unless a supplier has held the school's money.
+    let balanceDebts: BalanceDebts?
     /// The reconciliation statement, for his accountant.
     let statement: String?
     /// The accounts' balances, for his accountant while he holds the parents' money.
@@ -39,7 +40,8 @@ struct CatererContractPage: Page {
     private struct Reading: Sendable {
         let id: UUID
         let all: SupplierAccounts
-        let owed: [HolderDebt]
+        let contract: MealContract
+        let balances: SupplierBalances
         let today: Day
         let isAccountant: Bool
 
@@ -48,7 +50,9 @@ struct CatererContractPage: Page {
             id = linked.id
             all = try SupplierAccounts(of: linked.school, in: tx)
             today = try Directory.zone(of: linked.school, in: tx).day(of: visit.now)
-            owed = all.terms.hasSupplierAsHolder ? try HolderDebt.all(under: all.terms, on: today, in: tx) : []
+            guard let named: MealContract = try all.terms.contract(linked.id) else { throw Problem.notFound }
+            contract = named
+            balances = try SupplierBalances(of: named, under: all.terms, today: today, in: tx)
             isAccountant = try visit.isAccountant(ofCaterer: caterer, in: tx)
         }
     }
@@ -58,13 +62,12 @@ struct CatererContractPage: Page {
         let read: Reading = try await database.read { try Reading(of: caterer, visit, in: $0) }
         let id: UUID = read.id
         let all: SupplierAccounts = read.all
-        guard let contract = try all.terms.contract(id) else { throw Problem.notFound }
         let account: SupplierAccount = all.account(of: id)
         title = all.terms.schoolName
         back = Routes.address("/ledger/caterers/{caterer}/acts", caterer)
-        term = Self.term(of: contract, visit)
+        term = Self.term(of: read.contract, visit)
         debt = account.debt()
-        debtTitle = debt < .zero ? visit.tr("Advance received") : visit.tr("Owed to you")
+        debtTitle = debt < .zero ? visit.tr("Advance received") : visit.tr("Owed to you for meals")
         debtText = visit.money(debt.absolute)
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
@@ -78,19 +81,16 @@ struct CatererContractPage: Page {
                 words: account.reversal(of: payment.id) == nil ? object : "\(object) · \(visit.tr("reversed by a later entry"))",
                 amount: payment.amount, amountText: visit.money(payment.amount))
         }
-        isHolder = all.terms.hasSupplierAsHolder
+        balanceDebts = all.terms.hasSupplierAsHolder ? BalanceDebts([read.balances], visit) : nil
         statement = read.isAccountant ? Routes.address("/ledger/caterers/{caterer}/statement", caterer, query: ["contract-id": id]) : nil
         let isHeld: Bool = HeldAccounts.areShown(to: caterer, under: id, all.terms, on: read.today)
         accounts = read.isAccountant && isHeld ? HeldAccountsPage.address(of: caterer, id) : nil
-        let inn: String? = contract.supplier?.details.inn
-        balances = read.owed.filter { $0.unpaid > .zero }.compactMap { debt -> Payment? in
-            let isCreditor: Bool = debt.creditor.organisation == inn
-            guard isCreditor || debt.debtor.organisation == inn else { return nil }
-            return Payment(
-                title: visit.name(of: isCreditor ? debt.debtor : debt.creditor),
-                words: isCreditor ? visit.tr("Owed to you") : visit.tr("Owed by you"), amount: isCreditor ? debt.unpaid : -debt.unpaid,
-                amountText: visit.money(debt.unpaid))
+        func row(_ other: MoneyHolder, _ words: String, _ amount: Money) -> Payment {
+            Payment(title: visit.name(of: other), words: words, amount: amount, amountText: visit.money(amount.absolute))
         }
+        balances =
+            read.balances.owedToHim.map { row($0.debtor, visit.tr("Owed to you"), $0.unpaid) }
+            + read.balances.owedByHim.map { row($0.creditor, visit.tr("Owed by you"), -$0.unpaid) }
         nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
     }
 

@@ -4,6 +4,21 @@ import Kernel
 import Postgres
 import Web
 
+/// The sums of a caterer's debts of the parents' balances, as his overview and a school's page show them.
+struct BalanceDebts: Encodable, Sendable, Equatable {
+    let owed: Money
+    let owedText: String
+    let owing: Money
+    let owingText: String
+
+    init(_ all: [SupplierBalances], _ visit: Visit) {
+        owed = all.map(\.owed).total
+        owedText = visit.money(owed)
+        owing = all.map(\.owing).total
+        owingText = visit.money(owing)
+    }
+}
+
 /// What each school owes a caterer, or has paid him ahead (CT-6). It reads stored sums of all schools together (CT-8).
 struct CatererDebtsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
@@ -19,6 +34,9 @@ struct CatererDebtsPage: Page {
         let debtText: String
         let ahead: Money
         let aheadText: String
+        /// What he is owed and owes of the parents' balances; nil for nothing.
+        let balancesOwedText: String?
+        let balancesOwingText: String?
         /// The page of the accounts' balances, for his accountant while he holds the parents' money.
         let accounts: String?
     }
@@ -34,8 +52,8 @@ struct CatererDebtsPage: Page {
     let ahead: Money
     let aheadText: String
     let unfinished: String?
-    /// Whether any school may have debts of the parents' money, which take statements for each school and so are left out.
-    let mayOweBalances: Bool
+    /// Nil unless a supplier has held the parents' money at one of the schools.
+    let balances: BalanceDebts?
     let nothing: StateBlock
 }
 
@@ -44,6 +62,7 @@ extension CatererDebtsPage {
         let name: String
         let terms: [SupplyTerms]
         let debts: [UUID: ContractDebt]
+        let balances: [UUID: SupplierBalances]
         let zones: [UUID: SchoolZone]
         let isAccountant: Bool
 
@@ -51,6 +70,7 @@ extension CatererDebtsPage {
             name = try Directory.school(caterer, in: tx)?.name ?? ""
             terms = try SupplyTerms.all(ofCaterer: caterer, in: tx)
             debts = try SupplierAccounts.debts(under: terms, in: tx)
+            balances = try SupplierBalances.stored(under: terms, in: tx)
             zones = try Directory.schools(terms.map(\.school), in: tx).reduce(into: [:]) { $0[$1.id] = $1.zone }
             isAccountant = try visit.isAccountant(ofCaterer: caterer, in: tx)
         }
@@ -63,7 +83,9 @@ extension CatererDebtsPage {
             let today: Day = read.zones[terms.school]?.day(of: visit.now) ?? visit.today
             return terms.contracts.reversed().filter { $0.caterer == caterer }.compactMap { contract -> Row? in
                 let isShown: Bool = read.isAccountant && HeldAccounts.areShown(to: caterer, under: contract.id, terms, on: today)
-                return read.debts[contract.id].map { Row(contract, at: terms.schoolName, $0, caterer: caterer, isHeld: isShown, visit) }
+                return read.debts[contract.id].map {
+                    Row(contract, at: terms.schoolName, $0, read.balances[contract.id], caterer: caterer, isHeld: isShown, visit)
+                }
             }
         }
         title = visit.tr("Acts and debts")
@@ -74,13 +96,17 @@ extension CatererDebtsPage {
         aheadText = visit.money(ahead)
         let isFinal: Bool = rows.allSatisfy { read.debts[$0.id]?.isFinal == true }
         unfinished = isFinal ? nil : visit.tr("With months that are not closed: their acts may still change.")
-        mayOweBalances = read.terms.contains { $0.hasSupplierAsHolder }
+        let isHolder: Bool = read.terms.contains { $0.hasSupplierAsHolder }
+        balances = isHolder ? BalanceDebts(rows.compactMap { read.balances[$0.id] }, visit) : nil
         nothing = .empty(visit.tr("No contract is linked to you"), visit.tr("A school's acts appear when its director links the contract."))
     }
 }
 
 extension CatererDebtsPage.Row {
-    fileprivate init(_ contract: MealContract, at school: String, _ owed: ContractDebt, caterer: UUID, isHeld: Bool, _ visit: Visit) {
+    fileprivate init(
+        _ contract: MealContract, at school: String, _ owed: ContractDebt, _ balances: SupplierBalances?, caterer: UUID, isHeld: Bool,
+        _ visit: Visit
+    ) {
         id = contract.id
         schoolName = school
         term = CatererContractPage.term(of: contract, visit)
@@ -90,6 +116,8 @@ extension CatererDebtsPage.Row {
         debtText = visit.money(debt)
         ahead = max(-owed.amount, .zero)
         aheadText = visit.money(ahead)
+        balancesOwedText = balances.flatMap { $0.owed > .zero ? visit.money($0.owed) : nil }
+        balancesOwingText = balances.flatMap { $0.owing > .zero ? visit.money($0.owing) : nil }
         accounts = isHeld ? HeldAccountsPage.address(of: caterer, contract.id) : nil
     }
 }

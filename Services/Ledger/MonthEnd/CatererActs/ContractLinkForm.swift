@@ -28,6 +28,7 @@ struct ContractLinkForm: Inputs {
                 on conflict (id) do update set caterer_id = excluded.caterer_id
                 """)
         }
+        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(Routes.address("/ledger/schools/{school}/supplier/caterers", school, query: ["saved": 1]))
     }
 }

@@ -12,6 +12,8 @@ struct HeldAccountsPage: Page {
 
     private static let number: Input<String?> = Input.line("q", .tr("Account number"), maximumLength: 40).assisted(type: "search").optional
     static let query: any Inputs = MealContract.input.and(number).and(LatestRows.page)
+    /// A usual school fits on one page.
+    private static let accountsOfPage: Int = 1000
     static let template: String = "caterer/balances"
     let title: String
     let section: String = CatererDebtsPage.section
@@ -38,7 +40,7 @@ struct HeldAccountsPage: Page {
         let typed: String? = visit.query(Self.number) ?? nil
         let digits: String = typed?.filter { !$0.isWhitespace } ?? ""
         let found: [HeldAccounts.Entry] = held.accounts.filter { digits.isEmpty || $0.number.contains(digits) }
-        let paging: LatestRows = LatestRows(for: visit)
+        let paging: LatestRows = LatestRows(for: visit, count: Self.accountsOfPage)
         title = visit.tr("Balances of accounts")
         schoolName = held.schoolName
         contract = held.contract

@@ -22,6 +22,7 @@ enum DeskOwnerForm {
                 values (\(school), \(startsOn), \(kind == .school), \(visit.viewer.personID), \(visit.now))
                 """)
         }
+        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(Routes.address("/ledger/schools/{school}/holders/desk", school, query: ["saved": 1]))
     }
 }

@@ -30,12 +30,14 @@ struct HolderOrder: Sendable, Record {
     }
 
     /// Returns the orders from and to a school's holders, newest first.
-    static func all(of school: UUID, in tx: borrowing Transaction) throws -> [HolderOrder] {
+    static func all(of school: UUID, in tx: borrowing Transaction) throws -> [HolderOrder] { try all(ofEach: [school], in: tx) }
+
+    static func all(ofEach schools: [UUID], in tx: borrowing Transaction) throws -> [HolderOrder] {
         try tx.records(
             """
             select id, debtor, creditor, number, day, amount, payee, marked_at is not null as is_paid,
                 cancelled_at is not null as is_cancelled
-            from holder_order where school_id = \(school) or other_school_id = \(school) order by made_at desc, number desc
+            from holder_order where school_id = any(\(schools)) or other_school_id = any(\(schools)) order by made_at desc, number desc
             """, as: HolderOrder.self)
     }
 }

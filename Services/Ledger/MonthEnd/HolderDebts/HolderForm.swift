@@ -41,6 +41,7 @@ struct HolderForm: Inputs {
                 changedBy: visit.viewer.personID, at: visit.now)
             try outbox.publish(change, in: tx)
         }
+        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(Routes.address("/ledger/schools/{school}/holders", school, query: ["saved": 1]))
     }
 
@@ -57,6 +58,7 @@ struct HolderForm: Inputs {
                 """)
             guard found == 1 else { throw Problem.notFound }
         }
+        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(Routes.address("/ledger/schools/{school}/holders", school, query: ["saved": 1]))
     }
 }

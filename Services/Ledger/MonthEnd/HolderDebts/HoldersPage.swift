@@ -21,6 +21,8 @@ struct HoldersPage: Page {
     let holder: String
     /// The warning that the families' QR code names somebody else.
     let warning: String?
+    /// The warning that the holder has no admission, and so credits no payments.
+    let unadmitted: String?
     /// Where the bank has paid another sum than an order says.
     let bankDifferences: [String]
     let debts: [SupplierPage.Row]
@@ -54,6 +56,7 @@ extension HoldersPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         holder = visit.sentence(about: present)
         warning = terms.warningAboutCode(visit)
+        unadmitted = terms.warningAboutAdmission(visit)
         bankDifferences = differing.filter { $0.kind == .holder || $0.kind == .incoming }.compactMap { $0.warning(visit) }
         debts = owed.map { debt in
             let outside: [UUID] = [debt.debtor, debt.creditor].filter { $0.kind != .school }.map(\.school)

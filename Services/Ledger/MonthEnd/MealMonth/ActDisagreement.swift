@@ -71,9 +71,10 @@ struct ActDisagreement: Sendable, Equatable {
     }
 
     func words(_ visit: Visit) -> String {
+        let name: String = visit.monthWithYear(month)
         let fact: String = visit.tr(
-            "%@: the act has meals from %@, when %@ was admitted, and not the contract's caterer.", visit.monthWithYear(month),
-            first.dotted, catererName)
+            "%@: the act has meals from %@, when %@ was admitted, and not the contract's caterer.",
+            name.prefix(1).uppercased() + name.dropFirst(), first.dotted, catererName)
         return isDecided ? "\(fact) \(visit.tr("The accountant has left them in this act."))" : fact
     }
 }
@@ -82,12 +83,12 @@ struct ActDisagreement: Sendable, Equatable {
 struct DisagreementNotice: Encodable, Sendable, Equatable {
     let words: String
     let isDecided: Bool
-    /// The page on which it is decided; nil once it is, and for a reader who may not decide.
+    /// The page on which it is decided, and the decision is undone; nil for a reader who may not decide.
     let address: String?
 
     init(_ disagreement: ActDisagreement, at school: UUID, mayDecide: Bool, _ visit: Visit) {
         words = disagreement.words(visit)
         isDecided = disagreement.isDecided
-        address = mayDecide && !isDecided ? ActDisagreement.address(at: school) : nil
+        address = mayDecide ? ActDisagreement.address(at: school) : nil
     }
 }

@@ -58,13 +58,39 @@ struct ContractForm {
         if let first = contract.startsOn ?? entered, let last = contract.endsOn, last < first {
             throw FieldErrors(inputs.endsOn, visit.tr("The contract cannot end before it begins."))
         }
+        let isMoving: Bool = !terms.contracts.contains { $0.id == contract.id && $0.startsOn == contract.startsOn }
+        let asks: Bool = isMoving && reader[inputs.checksPaid] == true && reader[inputs.movesPaid] != true
+        let before: SupplierAccounts? = try asks ? SupplierAccounts(of: terms.school, in: tx) : nil
         try tx.execute(
             """
             insert into supply_contract (id, school_id, starts_on, ends_on, caterer_id)
             values (\(contract.id), \(terms.school), \(contract.startsOn), \(contract.endsOn), \(contract.enteredCaterer))
             on conflict (id) do update set starts_on = excluded.starts_on, ends_on = excluded.ends_on, caterer_id = excluded.caterer_id
             """)
+        if let before { try checkPaidActs(before, in: tx) }
         return contract
+    }
+
+    /// Refuses the stored change if it has taken meals out of an act that has payments, because the other act asks for them again.
+    private func checkPaidActs(_ before: SupplierAccounts, in tx: borrowing Transaction) throws {
+        let paying: [MealContract] = terms.contracts.filter { !before.account(of: $0.id).standing.isEmpty }
+        guard !paying.isEmpty else { return }
+        let after: SupplierAccounts = try SupplierAccounts(of: terms.school, in: tx)
+        var warnings: [String] = []
+        for contract in paying {
+            let remaining: [SupplierAccount.Act] = after.account(of: contract.id).acts
+            for (act, left) in before.account(of: contract.id).unpaid where act.total > left {
+                let moved: Money = act.total - (remaining.first { $0.month == act.month }?.total ?? .zero)
+                guard moved > .zero else { continue }
+                warnings.append(
+                    visit.tr(
+                        "Meals for %@ would leave the act for %@ (%@), of which %@ is paid.", visit.money(moved),
+                        visit.monthWithYear(act.month), visit.title(of: contract), visit.money(act.total - left)))
+            }
+        }
+        guard !warnings.isEmpty else { return }
+        let advice: String = visit.tr("Not saved: they would be asked for again in the other act. Choose another first day, or confirm.")
+        throw FieldErrors(inputs.movesPaid, (warnings + [advice]).joined(separator: " "))
     }
 
     private func check(_ first: Day, in tx: borrowing Transaction) throws {
@@ -136,6 +162,7 @@ struct ContractForm {
             }
             try tx.execute("update supply_contract set is_cancelled = true where id = \(contract.id)")
         }
+        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(Routes.address("/ledger/schools/{school}/supplier", school))
     }
 }

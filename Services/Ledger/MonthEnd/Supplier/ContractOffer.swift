@@ -12,7 +12,8 @@ struct ContractOffer: Encodable, Sendable, Equatable {
 
     /// Returns the offers for a school's open months, the earliest first.
     ///
-    /// Days that have passed get one only while an act waits for a decision about them.
+    /// Days that have passed get one only while an act waits for a decision about them. An offer begins after the days that the
+    /// accountant has left in the former act.
     static func all(
         under terms: SupplyTerms, _ disagreements: [ActDisagreement], _ visit: Visit, in tx: borrowing Transaction
     ) throws -> [ContractOffer] {
@@ -25,8 +26,11 @@ struct ContractOffer: Encodable, Sendable, Equatable {
         guard !periods.isEmpty else { return [] }
         let firstOpen: Day = try MonthBooks.of(terms.school, in: tx)?.lastClosed(in: tx)?.next.first ?? SupplyTerms.beginning
         let caterers: [SchoolRecord] = try Directory.schools(periods.map(\.admitted.catererID), in: tx)
+        let kept: [(act: ActDisagreement, through: Day)] = try keptDays(of: disagreements, at: terms.school, in: tx)
         return periods.compactMap { period -> ContractOffer? in
-            let first: Day = max(period.admitted.first, firstOpen)
+            let own: [Day] = kept.filter { $0.act.contract == period.contract && $0.act.caterer == period.admitted.catererID }
+                .map { $0.through + 1 }
+            let first: Day = own.reduce(max(period.admitted.first, firstOpen), max)
             guard period.admitted.holds(on: first), let caterer = caterers.first(where: { $0.id == period.admitted.catererID }) else {
                 return nil
             }
@@ -34,13 +38,28 @@ struct ContractOffer: Encodable, Sendable, Equatable {
         }
     }
 
-    /// Where a contract begins on the first of these days, or his own begins right after them, it is that one's first day that is wrong.
+    private static func keptDays(
+        of disagreements: [ActDisagreement], at school: UUID, in tx: borrowing Transaction
+    ) throws -> [(act: ActDisagreement, through: Day)] {
+        guard disagreements.contains(where: \.isDecided) else { return [] }
+        let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+        return try ActDecision.all(of: school, in: tx).compactMap { decision in
+            disagreements.first(where: decision.decides).map { (act: $0, through: decision.lastKeptDay(in: zone)) }
+        }
+    }
+
+    /// Where a contract begins on the first of these days, or his own begins right after them, it is that contract that is wrong.
     private init(for caterer: SchoolRecord, from first: Day, through last: Day?, under terms: SupplyTerms, _ visit: Visit) {
         let early: MealContract? = terms.contracts.first { $0.startsOn == first }
         let late: MealContract? = last.flatMap { last in terms.contracts.first { $0.startsOn == last + 1 && $0.caterer == caterer.id } }
         if let wrong: MealContract = early ?? late {
-            title = visit.tr(
-                "%@ is admitted from %@: check the first day of the contract %@", caterer.name, first.dotted, visit.title(of: wrong))
+            let name: String = visit.title(of: wrong)
+            title =
+                early == nil
+                ? visit.tr("%@ is admitted from %@: check the first day of the contract %@", caterer.name, first.dotted, name)
+                : visit.tr(
+                    "%@ is admitted from %@, when the contract %@ begins: correct its first day, or cancel it if it is a mistake",
+                    caterer.name, first.dotted, name)
             address = Routes.address("/ledger/schools/{school}/supplier/details", terms.school, query: ["contract-id": wrong.id])
         } else {
             title = visit.tr("%@ is admitted from %@: enter the contract", caterer.name, first.dotted)

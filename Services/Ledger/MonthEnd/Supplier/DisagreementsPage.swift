@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -14,6 +15,38 @@ struct DisagreementsPage: Page {
         let contract: UUID
         let caterer: UUID
         let isClosed: Bool
+        /// Who has decided and when; nil while the act waits.
+        let decision: String?
+        let canBeUndone: Bool
+    }
+
+    private struct Reading: Sendable {
+        let terms: SupplyTerms
+        let acts: [ActDisagreement]
+        let offers: [ContractOffer]
+        let decisions: [ActDecision]
+        let zone: SchoolZone
+
+        init(of school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+            terms = try SupplyTerms(of: school, in: tx)
+            acts = try ActDisagreement.all(under: terms, in: tx)
+            offers = try ContractOffer.all(under: terms, acts, visit, in: tx)
+            decisions = try ActDecision.all(of: school, in: tx)
+            zone = try Directory.zone(of: school, in: tx)
+        }
+
+        func row(_ one: ActDisagreement, _ visit: Visit) -> Row {
+            let made: ActDecision? = decisions.first { $0.decides(one) }
+            let words: String? = made.map { decision in
+                let moment: String = "\(zone.day(of: decision.at).dotted) \(visit.time(decision.at, in: zone))"
+                return decision.by == visit.viewer.personID
+                    ? visit.tr("Your decision of %@.", moment) : visit.tr("Another accountant's decision of %@.", moment)
+            }
+            return Row(
+                words: one.words(visit), supplier: visit.title(of: terms.contract(on: one.first)),
+                act: ActPage.address(terms.school, one.month, contract: one.contract), month: one.month.iso, contract: one.contract,
+                caterer: one.caterer, isClosed: one.isClosed, decision: words, canBeUndone: made?.canBeUndone ?? false)
+        }
     }
 
     static let template: String = "supplier/disagreements"
@@ -25,28 +58,22 @@ struct DisagreementsPage: Page {
     let offers: [ContractOffer]
     /// The undecided acts, the earliest first.
     let rows: [Row]
+    /// The decided acts, the latest first.
+    let decided: [Row]
     let action: String
     /// Shown while there is neither an offer nor a row.
     let nothing: StateBlock?
 
     init(for visit: Visit, _ database: Database) async throws {
         let school: UUID = try visit.uuid("school")
-        let (terms, all, offers): (SupplyTerms, [ActDisagreement], [ContractOffer]) = try await database.read { tx in
-            let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
-            let all: [ActDisagreement] = try ActDisagreement.all(under: terms, in: tx)
-            return (terms, all, try ContractOffer.all(under: terms, all, visit, in: tx))
-        }
+        let read: Reading = try await database.read { try Reading(of: school, visit, in: $0) }
         title = visit.tr("Admissions and contracts")
-        schoolName = terms.schoolName
+        schoolName = read.terms.schoolName
         back = Routes.address("/ledger/schools/{school}/month", school)
         payments = Routes.address("/ledger/schools/{school}/supplier", school)
-        self.offers = offers
-        rows = all.filter { !$0.isDecided }.map { one in
-            Row(
-                words: one.words(visit), supplier: visit.title(of: terms.contract(on: one.first)),
-                act: ActPage.address(school, one.month, contract: one.contract), month: one.month.iso, contract: one.contract,
-                caterer: one.caterer, isClosed: one.isClosed)
-        }
+        offers = read.offers
+        rows = read.acts.filter { !$0.isDecided }.map { read.row($0, visit) }
+        decided = read.acts.filter(\.isDecided).reversed().map { read.row($0, visit) }
         action = ActDisagreement.address(at: school)
         nothing =
             rows.isEmpty && offers.isEmpty

@@ -25,6 +25,9 @@ struct PartyForm: Inputs {
     let caterer: Input<UUID?> = Input.identifier("caterer-id", .tr("Caterer who reads its acts")).optional
     /// Confirms that another INN corrects a mistake, and names no new supplier.
     let isMistake: Input<Bool> = .tick("mistake")
+    /// Sent by the page: a contract that takes meals out of a paid act is then saved only with `movesPaid`.
+    let checksPaid: Input<Bool> = .tick("check-paid")
+    let movesPaid: Input<Bool> = .tick("move-paid")
     /// The payer's КБК, each named `kbk-` and its key in `SupplyParty.expenseCodes`.
     let codes: [Input<String>] = [
         BankPartyInputs.kbk(
@@ -61,8 +64,8 @@ struct PartyForm: Inputs {
         let party = try inputs.party(in: reader)
         let contract: UUID? = try await database.transaction { tx in
             let terms: SupplyTerms = try tx.lockedSupplyTerms(of: school)
-            let contract: MealContract? =
-                try party.side == .payer ? nil : ContractForm(terms: terms, reader: reader).store(party, isNew: isNew, in: tx)
+            let form: ContractForm = ContractForm(terms: terms, reader: reader)
+            let contract: MealContract? = try party.side == .payer ? nil : form.store(party, isNew: isNew, in: tx)
             let before: SupplyParty? = party.side == .payer ? terms.payer : contract?.supplier
             try tx.save(party, of: school, contract: contract?.id, by: visit.viewer.personID, at: visit.now)
             guard before?.destination != party.destination else { return contract?.id }
@@ -72,6 +75,7 @@ struct PartyForm: Inputs {
             try outbox.publish(change, in: tx)
             return contract?.id
         }
+        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(
             Routes.address(
                 "/ledger/schools/{school}/supplier/details", school,

@@ -31,6 +31,8 @@ struct PartyPage: Page {
     let newContract: String?
     /// Why another organisation was not written over the supplier.
     let replacing: String?
+    /// Which paid acts the contract would take meals from.
+    let paidActs: String?
     /// The URL that cancels the contract; nil for the first one, and once it has a closed month.
     let cancelling: String?
 }
@@ -69,6 +71,7 @@ extension PartyPage {
         contract = edited?.id
         newContract = edited?.supplier == nil ? nil : contracts
         replacing = form.errors[inputs.isMistake]
+        paidActs = form.errors[inputs.movesPaid]
         cancelling = isOpen ? Routes.address("/ledger/schools/{school}/supplier/contracts/cancellation", school) : nil
         side = chosen.rawValue
         sides = LinkRow(

@@ -119,7 +119,7 @@ extension SupplierPage {
         otherContracts = Self.contracts(of: all, besides: chosen, visit)
         newContract = Routes.address("/ledger/schools/{school}/supplier/contracts", school)
         let present: MoneyHolder = all.terms.holder(on: visit.today)
-        holder = present.kind == .school ? nil : visit.sentence(about: present)
+        holder = present.kind == .school ? nil : all.terms.warningAboutAdmission(visit) ?? visit.sentence(about: present)
         returnFields = Self.returnFields(of: account, isReturnOpen ? sentForm : blank)
         let dues: [SupplierAccount.Due] = account.dues.open
         let unpaid = account.unpaid

@@ -38,6 +38,8 @@ struct SupplierStatement: Sendable {
     let unfinished: String?
     /// The sum of the personal accounts at the period's end; nil unless the supplier holds the parents' money on that day.
     private(set) var held: Money?
+    /// The debts of the parents' balances at the period's end, which the acts and payments leave out.
+    private(set) var balanceDebts: SupplierBalances?
     /// The caterer whose office reads the statement; nil for the school's staff.
     let caterer: UUID?
 
@@ -59,6 +61,8 @@ struct SupplierStatement: Sendable {
         if contract.terms.holders.kind(on: end) == .supplier, contract.terms.contract(on: end).id == contract.chosen.id {
             statement.held = try balances(of: school, at: Directory.zone(of: school, in: tx).start(of: end + 1), in: tx)
         }
+        statement.balanceDebts = try SupplierBalances(
+            of: contract.chosen, under: contract.terms, today: visit.today, end: end < visit.today ? end : nil, in: tx)
         return statement
     }
 
@@ -123,6 +127,7 @@ struct SupplierStatement: Sendable {
     /// Returns the sentence on who owes whom at the period's end.
     func verdict(_ visit: Visit) -> String {
         let sum = "\(visit.plain(closing.absolute))\u{a0}₽"
+        if closing == .zero, balanceDebts?.isEmpty == false { return visit.tr("On %@ nothing is owed under the acts.", end.dotted) }
         if closing == .zero { return visit.tr("On %@ neither side owes anything.", end.dotted) }
         return closing > .zero
             ? visit.tr("On %@ the supplier is owed %@.", end.dotted, sum)
@@ -153,6 +158,7 @@ struct SupplierStatement: Sendable {
         var blocks: [Paper.Block] = unfinished.map { [.notice($0)] } ?? []
         blocks += contract.facts(visit)
         blocks += [.table(table), .text(verdict(visit)), .fact(visit.tr("The sum in words"), .text(closing.absolute.inRussianWords))]
+        blocks += (balanceDebts?.sentences(on: end, visit) ?? []).map { .text($0) }
         if let words: String = heldWords(visit) { blocks.append(.text(words)) }
         let part = Paper.Part(blocks: blocks, signatures: contract.signatures(visit, customer: contract.signers.chiefAccountant))
         return Paper(

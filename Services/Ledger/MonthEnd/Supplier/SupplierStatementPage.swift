@@ -31,6 +31,8 @@ struct SupplierStatementPage: Page {
     let closing: Money
     let closingText: String
     let verdict: String
+    /// A sentence for each debt of the parents' balances.
+    let balanceDebts: [String]
     let held: Money?
     let heldText: String?
     let rows: [Row]
@@ -81,6 +83,7 @@ extension SupplierStatementPage {
         (servedText, paidText) = (visit.money(statement.served), visit.money(statement.paid))
         (closing, closingText) = (statement.closing, visit.money(statement.closing))
         verdict = statement.verdict(visit)
+        balanceDebts = statement.balanceDebts?.sentences(on: statement.end, visit) ?? []
         held = statement.held
         heldText = statement.heldWords(visit)
         rows = statement.lines.map { line in

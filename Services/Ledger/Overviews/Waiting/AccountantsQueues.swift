@@ -93,7 +93,7 @@ struct AccountantsQueues {
         return lines + counts.elsewhere.flatMap { $0.lines(visit) }
     }
 
-    /// Returns a line for each contract that an admission calls for, and for each admitted caterer whose meals are in another's act.
+    /// Returns the lines of a holder without an admission, of contracts that admissions call for, and of meals in another's act.
     private func caterers(under terms: SupplyTerms, in tx: borrowing Transaction) throws -> [WaitingLine] {
         let all: [ActDisagreement] = try ActDisagreement.all(under: terms, in: tx)
         let undecided: [String: [ActDisagreement]] = Dictionary(grouping: all.filter { !$0.isDecided }, by: \.catererName)
@@ -103,7 +103,9 @@ struct AccountantsQueues {
                 address: ActDisagreement.address(at: school))
         }
         let offers: [ContractOffer] = try ContractOffer.all(under: terms, all, visit, in: tx)
-        return offers.map { WaitingLine(title: $0.title, count: 1, address: $0.address) } + acts
+        let holder: [WaitingLine] =
+            terms.warningAboutAdmission(visit).map { [WaitingLine(title: $0, count: 1, address: "/ledger/desk/registers")] } ?? []
+        return holder + offers.map { WaitingLine(title: $0.title, count: 1, address: $0.address) } + acts
     }
 
     private func payments(in tx: borrowing Transaction) throws -> [WaitingLine] {

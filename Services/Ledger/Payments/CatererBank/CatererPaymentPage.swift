@@ -17,6 +17,8 @@ struct CatererPaymentPage: Page {
     /// The forms of a payment that waits with her.
     struct Ways: Encodable, Sendable, Equatable {
         let checked: Checked?
+        /// What to do if it is for a school that has removed his admission. It replaces the advice to return the money.
+        let unadmitted: String?
         let checkPath: String
         let assignPath: String
         let handPath: String
@@ -95,7 +97,8 @@ extension CatererPaymentPage {
         wrong = read.refusal.map { CatererPaymentForms.text(of: $0, visit) } ?? form.errors[PaymentForms.partner]
         let schools: [(value: UUID, title: String)] = read.schools.terms.map { (value: $0.school, title: $0.schoolName) }
         ways = Ways(
-            checked: read.checked, checkPath: Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}", caterer, number),
+            checked: read.checked, unadmitted: CatererPaymentRow.advice(on: read.payment.day, read.schools, visit),
+            checkPath: Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}", caterer, number),
             assignPath: Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}/assignment", caterer, number),
             handPath: Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}/handover", caterer, number),
             returnPath: Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}/return", caterer, number),

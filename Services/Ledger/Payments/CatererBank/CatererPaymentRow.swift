@@ -28,6 +28,13 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
         address = Self.address(payment.number, of: payment.partnerName, caterer: schools.caterer)
     }
 
+    /// Returns what to do with the payments of a day for schools that have removed his admission; nil if none has.
+    static func advice(on day: Day, _ schools: HeldSchools, _ visit: Visit) -> String? {
+        schools.withoutAdmission(on: day).map {
+            visit.tr("A school has removed your admission (%@). Send your statement to its accountant, who credits its payments.", $0)
+        }
+    }
+
     static func address(_ number: String, of partner: String, caterer: UUID) -> String {
         Routes.address("/ledger/caterers/{caterer}/bank-payments/{number}", caterer, number, query: ["partner": partner])
     }
@@ -46,7 +53,11 @@ struct CatererPaymentRow: Encodable, Sendable, Equatable {
 
     /// The answer depends only on the day, so it does not tell whether the account exists.
     private static func whyNotHeld(_ payment: ListedPayment, _ schools: HeldSchools, _ visit: Visit) -> String {
-        if schools.holdsNone(on: payment.day) { return visit.tr("on %@ you held no school's money", visit.date(payment.day)) }
+        let removed: String? = schools.withoutAdmission(on: payment.day).map {
+            visit.tr("a school has removed your admission (%@), so only its accountant can credit its pupils' payments", $0)
+        }
+        if schools.holdsNone(on: payment.day) { return removed ?? visit.tr("on %@ you held no school's money", visit.date(payment.day)) }
+        if let removed { return removed + "; " + visit.tr("your other schools have no account %@", payment.account.spacedNumber) }
         let unknown: String = visit.tr("no school whose money you hold on that day has the account %@", payment.account.spacedNumber)
         let others: [String] = schools.terms.filter { !schools.holds($0.school, on: payment.day) }.map(\.schoolName)
         guard !others.isEmpty else { return unknown }

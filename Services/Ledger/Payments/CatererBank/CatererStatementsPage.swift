@@ -24,6 +24,8 @@ struct CatererStatementsPage: Page {
     let schools: [String]
     /// Nil while no school has ever entered him as its holder.
     let loadPath: String?
+    /// What to do for the schools whose money he holds today, and which have removed his admission.
+    let unadmitted: String?
     let done: String?
     let ready: [Ready]
     let creditAllPath: String
@@ -66,6 +68,7 @@ extension CatererStatementsPage {
         title = visit.tr("Statements")
         schools = held.terms.filter { held.holds($0.school, on: visit.today) }.map(\.schoolName)
         loadPath = held.terms.isEmpty ? nil : ListDoor.catererStatements.address(of: held.caterer)
+        unadmitted = CatererPaymentRow.advice(on: visit.today, held, visit)
         done = visit.query(PaymentForms.credited).map { visit.tr("Payments credited: %@.", $0) }
         ready = held.terms.compactMap { terms in
             let amounts: [Money] = queue.ready.filter { $0.school == terms.school }.map(\.payment.amount)

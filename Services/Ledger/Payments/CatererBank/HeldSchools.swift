@@ -13,17 +13,27 @@ struct HeldSchools: Sendable {
     let caterer: UUID
     /// In the order of the schools' names.
     let terms: [SupplyTerms]
+    /// The schools whose holder he is, was or will be, but which have removed his admission. They open nothing to him.
+    private let unadmitting: [SupplyTerms]
 
     init(of caterer: UUID, in tx: borrowing Transaction) throws {
         self.caterer = caterer
-        terms = try SupplyTerms.all(ofCaterer: caterer, in: tx).filter { terms in
-            ([SupplyTerms.beginning] + terms.changes).contains { terms.holdingCaterer(on: $0) == caterer }
+        let all: [SupplyTerms] = try SupplyTerms.all(ofCaterer: caterer, withLapsedLinks: true, in: tx)
+        terms = all.filter { terms in ([SupplyTerms.beginning] + terms.changes).contains { terms.holdingCaterer(on: $0) == caterer } }
+        unadmitting = all.filter { terms in
+            ([SupplyTerms.beginning] + terms.changes).contains { terms.unadmittedHolder(on: $0) == caterer }
         }
+    }
+
+    /// Returns the names of the schools that have removed his admission while he holds their money on a day; nil for none.
+    func withoutAdmission(on day: Day) -> String? {
+        let names: [String] = unadmitting.filter { $0.unadmittedHolder(on: day) == caterer }.map(\.schoolName)
+        return names.isEmpty ? nil : names.joined(separator: ", ")
     }
 
     func terms(of school: UUID) -> SupplyTerms? { terms.first { $0.school == school } }
 
-    func name(of school: UUID) -> String? { terms(of: school)?.schoolName }
+    func name(of school: UUID) -> String? { (terms + unadmitting).first { $0.school == school }?.schoolName }
 
     func holds(_ school: UUID, on day: Day) -> Bool { terms(of: school)?.holdingCaterer(on: day) == caterer }
 

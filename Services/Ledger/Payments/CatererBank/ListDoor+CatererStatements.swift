@@ -29,7 +29,10 @@ extension ListDoor {
     {
         let schools: HeldSchools = try HeldSchools(of: context.school, in: tx)
         guard statement.faults.isEmpty, !schools.terms.isEmpty else {
-            return statement.outcome(remarks: [Sentence("No school has entered you as the holder of its parents' money.")])
+            let removed: Sentence? = statement.lines.compactMap { schools.withoutAdmission(on: $0.day) }.first.map {
+                Sentence("A school has removed your admission (%@). Send your statement to its accountant, who credits its payments.", $0)
+            }
+            return statement.outcome(remarks: [removed ?? Sentence("No school has entered you as the holder of its parents' money.")])
         }
         let load = LoadCatererStatement(statement: statement, schools: schools, by: context.viewer.personID)
         let loaded: LoadCatererStatement.Loaded = try load.run(in: tx, at: context.now)
@@ -59,6 +62,8 @@ extension ListDoor {
         let number: String = payment.shownNumber
         return switch doubt {
         case .noAccount, .beyondTotal: nil
+        case .notHeld where schools.withoutAdmission(on: payment.day) != nil:
+            Sentence("Payment %@ waits: it may be for a school that has removed your admission.", number)
         case .notHeld where schools.holdsNone(on: payment.day):
             Sentence("Payment %@ waits: on its day you held no school's money.", number)
         case .notHeld: Sentence("Payment %@ waits: no school whose money you hold on its day has the account %@.", number, payment.account)

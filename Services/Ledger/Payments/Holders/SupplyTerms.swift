@@ -39,8 +39,11 @@ struct SupplyTerms: Sendable {
     }
 
     /// Returns the terms of the schools that have linked a contract to a caterer, by name. It takes four statements for any number.
-    static func all(ofCaterer caterer: UUID, in tx: borrowing Transaction) throws -> [SupplyTerms] {
-        let linked: [UUID] = try tx.rows("select distinct school_id from \(links) link where caterer_id = \(caterer)", as: UUID.self)
+    ///
+    /// - Parameter withLapsedLinks: whether to add the schools that have no admission of him. He may learn only their names.
+    static func all(ofCaterer caterer: UUID, withLapsedLinks: Bool = false, in tx: borrowing Transaction) throws -> [SupplyTerms] {
+        let source: SQL = withLapsedLinks ? "(select school_id, caterer_id from supply_contract where not is_cancelled)" : links
+        let linked: [UUID] = try tx.rows("select distinct school_id from \(source) link where caterer_id = \(caterer)", as: UUID.self)
         guard !linked.isEmpty else { return [] }
         let versions: [UUID: [PartyVersion]] = try versions(of: linked, in: tx)
         let entries: [UUID: [Entry]] = try Dictionary(grouping: Entry.all(of: linked, in: tx), by: \.school)
@@ -141,6 +144,20 @@ struct SupplyTerms: Sendable {
 
     /// Returns the caterer who holds the parents' money on a day: the supplier is its holder, and that day's contract is linked to him.
     func holdingCaterer(on day: Day) -> UUID? { holders.kind(on: day) == .supplier ? contract(on: day).caterer : nil }
+
+    /// Returns the caterer who holds the parents' money on a day and can credit none of it, because the school has no admission of him.
+    func unadmittedHolder(on day: Day) -> UUID? {
+        let contract: MealContract = contract(on: day)
+        return holders.kind(on: day) == .supplier && contract.caterer == nil ? contract.enteredCaterer : nil
+    }
+
+    /// Returns the warning that today's holder credits no payments, with what the accountant does about it.
+    func warningAboutAdmission(_ visit: Visit) -> String? {
+        guard unadmittedHolder(on: visit.today) != nil else { return nil }
+        return visit.tr(
+            "%@ holds the parents' money, but has no admission and cannot credit payments. Load his bank statement yourself.",
+            holder(on: visit.today).name)
+    }
 
     /// Returns the first day of the agent who pays the agents' part of a month's act: the last who had begun by its end.
     func startOfAgent(in month: Month) -> Day? {

@@ -187,9 +187,9 @@ private struct Debts: Decodable {
             }
             try await office.link(school.school, to: office.caterer)
             try await expectEqual(holders(), [nil, nil])
-            try await expect(!office.manager.get("\(office.path)/acts").body.contains("только за питание"))
+            try await expect(!office.manager.get("\(office.path)/acts").body.contains("по остаткам родителей"))
             _ = try await office.accountant.post("\(office.schoolPath)/holders", ["kind": "supplier"])
-            try await expect(office.manager.get("\(office.path)/acts").body.contains("только за питание"))
+            try await expect(office.manager.get("\(office.path)/acts").body.contains("по остаткам родителей"))
             _ = try await office.accountant.post("\(office.schoolPath)/supplier/details", SupplierPaymentTests.supplier)
             try await expectEqual(holders(), [office.caterer, office.caterer])
             _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
@@ -267,6 +267,36 @@ private struct Debts: Decodable {
             let later: String = try await read("statement.json")
             expect(later.contains(#""closing":8000"#) && !later.contains(#""held":5"#))
             try await expect(read("statement.json", "&last=2026-10").contains(#""held":47000"#))
+        }
+    }
+
+    @Test("CT-6: the overview, the school's page and the statement show one debt between holders, also after a late sale")
+    func debtOfBalances() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let office: Office = try await Office(cabinet)
+            let query: String = "contract-id=\(school.school.text)"
+            func check(owing kopecks: Int) async throws {
+                for page in ["acts.json", "contract.json?\(query)"] {
+                    try await expect(office.manager.get("\(office.path)/\(page)").body.contains("\"owing\":\(kopecks)"), "\(page)")
+                }
+            }
+            try await office.link(school.school, to: office.caterer)
+            _ = try await office.accountant.post("\(office.schoolPath)/holders", ["kind": "supplier"])
+            try await school.topUp(school.masha, 500, at: SchoolZone.moscow.start(of: school.october.first))
+            _ = try await office.accountant.post("\(office.schoolPath)/supplier/contracts", ContractTests.successor)
+            try await check(owing: 50_000)
+            let statement: String = try await office.bookkeeper.get("\(office.path)/statement?\(query)").body
+            expect(statement.contains("есть долг по остаткам родителей: 500") && !statement.contains("задолженности нет"))
+            try await expect(
+                !office.bookkeeper.get("\(office.path)/statement?\(query)&last=2026-10").body.contains("есть долг по остаткам"))
+
+            try await school.lunch(school.masha, on: school.october.first, "все", 11_000, rate: 8_000)
+            let later: Date = school.now + 3600
+            try await expectEqual(SupplierBalances.dueSchools(at: later, school.database), [school.school])
+            try await SupplierBalances.store(of: school.school, at: later, school.database)
+            try await expectEqual(SupplierBalances.dueSchools(at: later, school.database), [])
+            try await check(owing: 47_000)
         }
     }
 

@@ -116,6 +116,40 @@ import Testing
         }
     }
 
+    @Test("CT-6: a decision is undone until it is paid, and the offered contract does not ask for paid meals again") func kept()
+        async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await open(cabinet, change)
+            let page: String = "\(path)/supplier/disagreements"
+            func undo() async throws -> HTTPResponse.Status {
+                let form: [String: String] = [
+                    "month": "2026-11", "contract-id": school.school.text, "caterer-id": successor.text, "undo": "yes",
+                ]
+                return try await accountant.post(page, form).status
+            }
+            func enter(_ more: [String: String]) async throws -> Browser.Seen {
+                let form: [String: String] = ContractTests.successor.merging(more) { $1 }
+                return try await accountant.post("\(path)/supplier/contracts", form)
+            }
+            try await feed(on: [school.today])
+            try await expectEqual([decide(accountant, month: "2026-11"), undo(), undo()], [.seeOther, .seeOther, .seeOther])
+            try await expectEqual(pay(accountant, month: "2026-11", number: 1), .unprocessableContent)
+            try await expectEqual(decide(accountant, month: "2026-11"), .seeOther)
+            let shown: String = try await accountant.get(page).body
+            for words in ["Ноябрь 2026", "Ваше решение", "Отменить решение", (school.today + 1).iso] {
+                expect(shown.contains(words), "\(words)")
+            }
+            try await expectEqual([pay(accountant, month: "2026-11", number: 1), undo()], [.seeOther, .conflict])
+
+            let refused: Browser.Seen = try await enter(["check-paid": "yes"])
+            expectEqual(refused.status, .unprocessableContent)
+            expect(refused.body.contains("по которому уже оплачено"))
+            try await expectEqual(terms().contracts.count, 1)
+            try await expectEqual(enter(["check-paid": "yes", "move-paid": "yes"]).status, .seeOther)
+        }
+    }
+
     @Test("CT-6: a month is refused exactly if a day with meals had only another caterer admitted", arguments: Seeds.of(0..<8))
     func generated(seed: Int) async throws {
         try await Cabinet.story(school) { cabinet in
@@ -169,6 +203,11 @@ import Testing
             try await expectEqual(access(), [true])
             try await admit([change[1]], version: 3)
             try await expectEqual(access(), [false])
+            for page in ["/ledger/desk", "\(path)/holders", "\(path)/supplier"] {
+                try await expect(accountant.get(page).body.contains("допуска у него нет"), "\(page)")
+            }
+            let statements: String = try await office.get("/ledger/caterer/statements").body
+            expect(statements.contains("Школа удалила ваш допуск") && !statements.contains("Ни одна школа не указала"))
             try await expectEqual(accountant.post("\(path)/supplier/details", SupplierPaymentTests.supplier).status, .seeOther)
             try await admit(change, version: 4)
             try await expectEqual(access(), [true])

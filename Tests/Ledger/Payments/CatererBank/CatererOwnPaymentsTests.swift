@@ -62,9 +62,10 @@ import Testing
             for payment in try await bank.waiting(at: bank.caterer) { try await bank.settle(payment, .credit) }
             let clerk: Browser = try await cabinet.reader(bank.clerk)
             let root: String = "/ledger/caterers/\(bank.caterer.text)"
-            try await expect(clerk.get(root + "/acts").body.contains("#balances"))
+            try await SupplierBalances.store(of: bank.schools[2], at: bank.home.now, bank.home.database)
+            try await expect(clerk.get(root + "/acts.json").body.contains(#""owing":30000"#))
             try await expect(clerk.get("\(root)/contract?contract-id=\(bank.schools[2].text)").body.contains("Вы должны"))
-            try await expect(clerk.get("\(root)/contract?contract-id=\(bank.schools[1].text)").body.contains("Таких долгов нет"))
+            try await expect(clerk.get("\(root)/contract.json?contract-id=\(bank.schools[1].text)").body.contains(#""balances":[]"#))
         }
     }
 }
