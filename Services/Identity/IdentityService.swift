@@ -93,12 +93,23 @@ import Web
         LookRoutes(cabinet: cabinet).add(to: &book)
         MergingRoutes(cabinet: cabinet).add(to: &book)
         protections.add(to: &book, parts.database, parts.outbox)
-        book.promise(
-            .post, "/identity/sign-in", "/identity/sign-in/second-step", "/identity/session/renewal", "/identity/session/proof",
-            "/identity/schools/{school}/gradebook", "/identity/schools/{school}/modules", "/identity/transfers/{transfer}/confirmation",
-            "/identity/schools/{school}/lists", "/identity/schools/{school}/lists/{upload}")
+        book.promise(.post, promisedForms)
         book.askAgain(before: .get, "/identity/schools/{school}/export.zip")
         return warning(.office, in: book, parts)
+    }
+
+    private static var promisedForms: KeyValuePairs<String, String> {
+        [
+            "/identity/sign-in": "Signs in with a login and a password.",
+            "/identity/sign-in/second-step": "Completes a sign-in with the second step's code.",
+            "/identity/session/renewal": "Renews the session's token.",
+            "/identity/session/proof": "Proves the user's identity again, before a sensitive action.",
+            "/identity/schools/{school}/gradebook": "Sets whether the school keeps its marks here or in another system.",
+            "/identity/schools/{school}/modules": "Sets which modules the school uses.",
+            "/identity/transfers/{transfer}/confirmation": "Confirms a pupil's transfer between schools.",
+            "/identity/schools/{school}/lists": "Uploads the school's lists for a preview.",
+            "/identity/schools/{school}/lists/{upload}": "Imports the lists that were uploaded.",
+        ]
     }
 
     static let republications: [Republication] = [

@@ -136,7 +136,7 @@ struct JournalRoutes {
             before: .get, "/journal/schools/{school}/export/oneroster.zip", "/journal/schools/{school}/export/tables.zip",
             "/journal/schools/{school}/archive/year.zip")
         book.askAgain(before: .post, "/journal/schools/{school}/archive/removal")
-        book.promise(.post, "/journal/children/{child}/absence")
+        book.promise(.post, ["/journal/children/{child}/absence": "Sends a parent's note about a child's absence."])
         return book
     }
 }

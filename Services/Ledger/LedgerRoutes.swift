@@ -107,8 +107,8 @@ struct LedgerRoutes {
         let fields: PartnerDoor.Fields = PartnerDoor.Fields()
         book.open(.get, "/ledger/partners/{partner}", inputs: fields) { try await door.answer($0) }
         book.open(.post, "/ledger/partners/{partner}", inputs: fields.and(fields.inQuery)) { try await door.answer($0) }
-        book.promise(.get, "/ledger/partners/{partner}")
-        book.promise(.post, "/ledger/partners/{partner}")
+        book.promise(.get, ["/ledger/partners/{partner}": "Answers a payment partner's request, which is given in the query."])
+        book.promise(.post, ["/ledger/partners/{partner}": "Answers a payment partner's request, which is given in the body."])
     }
 
     /// Receipts for cash, to print and to reverse (AC-04).
@@ -211,6 +211,6 @@ struct LedgerRoutes {
             try await cards.show($0)
         }
         book.open(.post, "/ledger/acquiring/notifications") { try await cards.hear($0) }
-        book.promise(.post, "/ledger/acquiring/notifications")
+        book.promise(.post, ["/ledger/acquiring/notifications": "Takes the acquirer's notification about a card payment."])
     }
 }

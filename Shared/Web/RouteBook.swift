@@ -56,6 +56,8 @@ public struct RouteBook: Sendable {
         var isHeavy = false
         /// Whether programs may rely on it, so that the public OpenAPI document lists it.
         var isPromised: Bool = false
+        /// What a promised route does, for OpenAPI.
+        var summary: String? = nil
         /// Returns whether a request is about a long list, and is therefore answered in the background.
         var isLong: (@Sendable (Visit) async throws -> Bool)? = nil
         /// Whether it sends what another route has answered, and has logged if that is a file.

@@ -139,6 +139,8 @@ public struct WebHost: Sendable {
                 await notFound(request)
             }
         }
+        // A middleware that is added last wraps none of the routes, only the router's own answer to everything else.
+        router.add(middleware: UnroutedAPIRequests<Context>())
     }
 
     // MARK: A request
@@ -416,7 +418,7 @@ public struct WebHost: Sendable {
     }
 
     func notFound(_ request: Request) async -> Response {
-        if request.uri.path.split(separator: "/").dropFirst().first == "api" { return APIProblem.notFound.response }
+        if let problem: APIProblem = APIProblem.unrouted(request) { return problem.response }
         let (now, token) = (clock(), try? await token(of: request))
         return notFound(outline(request, Parameters(), now, token: token, schools: await home(of: token, now)))
     }

@@ -40,6 +40,7 @@ private struct Rings: Decodable {
 
 private struct Refusal: Decodable {
     let status: Int
+    let detail: String
     let errors: [String: String]?
 }
 
@@ -74,7 +75,7 @@ private struct Refusal: Decodable {
         var book: RouteBook = RouteBook(service: "test")
         book.list(
             "/test/api/v1/schools/{school}/rings", .passages, also: .money, operation: "list_rings", summary: "Rings.",
-            parameters: [.period, .id("bell_id", about: "A bell.")]
+            conflict: "The bell is elsewhere.", parameters: [.period, .id("bell_id", about: "A bell.")]
         ) { (request: APIRequest, tx: borrowing Transaction) throws -> [Ring] in
             let isAhead: SQL = request.after.map { "(at, id) > (\($0.moment), \($0.id))" } ?? "true"
             return try tx.rows(
@@ -92,7 +93,7 @@ private struct Refusal: Decodable {
         book.get("/test/page", .seeDiary, about: .anySchool) { _ in .noContent }
         book.post("/test/form", .seeDiary, about: .anySchool) { _ in .noContent }
         book.device(.post, "/test/sales", { _ in nil }) { _ in .noContent }
-        book.promise(.post, "/test/form")
+        book.promise(.post, ["/test/form": "Sends a form."])
         return book
     }
 
@@ -168,14 +169,20 @@ private struct Refusal: Decodable {
             for other in [doors.strangerSchool.text, UUID().text, "five"] {
                 try await expectEqual(status(ofProblem: get(client, address.replacing(doors.school.text, with: other))), 404)
             }
-            try await expectEqual(status(ofProblem: get(client, "/test/api/v1/bells")), 404)
-            try await expectEqual(status(ofProblem: client.execute(uri: address, method: .post)), 405)
+            for unknown in ["/test/api/v1/bells", "/test/api/v1/", "/test/api/v1/schools/\(doors.school.text)", "\(path)/1"] {
+                try await expectEqual(status(ofProblem: get(client, unknown)), 404)
+            }
+            for method in [HTTPRequest.Method.post, .delete, .options] {
+                try await expectEqual(status(ofProblem: client.execute(uri: address, method: method)), 405)
+            }
             try await store(version: 2, [.roster, .money])
             try await expectEqual(status(ofProblem: get(client, address)), 403)
             try await store(version: 3, [.passages], lastDay: today - 1)
             try await expectEqual(status(ofProblem: get(client, address)), 401)
+            try await expectEqual(read(get(client, address), as: Refusal.self).detail, "The key's last day was 2026-11-19.")
             try await store(version: 4, [.passages], ended: true)
             try await expectEqual(status(ofProblem: get(client, address)), 401)
+            try await expectEqual(read(get(client, address), as: Refusal.self).detail, "The key is revoked.")
             expectEqual(uses.withLock { $0 }, [])
         }
     }
@@ -247,6 +254,9 @@ private struct Refusal: Decodable {
         expectEqual((try value("paths") as? [String: Any])?.keys.sorted(), promised)
         expectEqual((try value("paths", isFull: true) as? [String: Any])?.keys.sorted(), (promised + ["/test/page"]).sorted())
         expectEqual(try value("paths", rings, "get", "operationId") as? String, "list_rings")
+        expectEqual(try value("paths", rings, "get", "responses", "409", "description") as? String, "The bell is elsewhere.")
+        expectNil(try value("paths", "/test/api/v1/schools", "get", "responses", "409"))
+        expectEqual(try value("paths", "/test/form", "post", "summary") as? String, "Sends a form.")
         let parameters: [[String: Any]] = try #require(try value("paths", rings, "get", "parameters") as? [[String: Any]])
         expectEqual(parameters.map { $0["name"] as? String }, ["from", "to", "bell_id", "limit", "cursor"])
         expectEqual(try value("components", "schemas", "Ring", "required") as? [String], ["id", "at", "cost", "kinds"])

@@ -15,8 +15,8 @@ public struct KnownAPIKey: Sendable {
     }
 
     public let id: UUID
-    let lastDay: Day
-    let isRevoked: Bool
+    public let lastDay: Day
+    public let isRevoked: Bool
     let admissions: [APIAdmission]
     /// The time zones of those admitting schools that the service knows.
     let zones: [UUID: SchoolZone]

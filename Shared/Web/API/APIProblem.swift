@@ -20,14 +20,21 @@ struct APIProblem: Error {
 
     static let noKey: APIProblem = APIProblem(
         status: .unauthorized, detail: "Send an API key in the header Authorization: Bearer KEY.", headers: [.wwwAuthenticate: "Bearer"])
-    static let invalidKey: APIProblem = APIProblem(
-        status: .unauthorized, detail: "The key is unknown, revoked or past its last day.",
-        headers: [.wwwAuthenticate: #"Bearer error="invalid_token""#])
     static let notFound: APIProblem = APIProblem(status: .notFound, detail: "There is no such resource, or the key is not admitted to it.")
     static let readOnly: APIProblem = APIProblem(status: .methodNotAllowed, detail: "The API only reads.", headers: [.allow: "GET, HEAD"])
     static let unavailable: APIProblem = APIProblem(
         status: .serviceUnavailable, detail: "The service cannot answer just now.", headers: [.retryAfter: "5"])
     static let failed: APIProblem = APIProblem(status: .internalServerError, detail: "The request has failed on our side.")
+
+    static func invalidKey(_ detail: String) -> APIProblem {
+        APIProblem(status: .unauthorized, detail: detail, headers: [.wwwAuthenticate: #"Bearer error="invalid_token""#])
+    }
+
+    /// Returns the answer to a request that no list serves; nil if its path lies outside the API.
+    static func unrouted(_ request: Request) -> APIProblem? {
+        guard request.uri.path.split(separator: "/").dropFirst().first == "api" else { return nil }
+        return request.method == .get || request.method == .head ? notFound : readOnly
+    }
 
     static func tooManyRequests(_ detail: String, retryAfter seconds: Int) -> APIProblem {
         APIProblem(status: .tooManyRequests, detail: detail, headers: [.retryAfter: "\(seconds)"])

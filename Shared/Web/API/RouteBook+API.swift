@@ -9,6 +9,8 @@ public struct APIList: Sendable {
     let furtherScope: APIScope?
     let operation: String
     let summary: String
+    /// When the list answers 409; nil if it never does.
+    let conflict: String?
     let parameters: [APIParameter]
     let row: APIType
     /// Reads the requested page, and returns it as JSON.
@@ -39,14 +41,17 @@ extension RouteBook {
     ///   - path: under `/<service>/api/v1/`. The key is checked at its `{school}` or `{municipality}`.
     ///   - furtherScope: a scope that fills further fields of the rows; see ``APIRequest/has(_:)``.
     ///   - operation: the `operationId` in OpenAPI, after which generated clients name their function.
+    ///   - conflict: when `rows` throws status 409, for OpenAPI.
     ///   - rows: returns up to ``APIRequest/rowLimit`` rows that follow ``APIRequest/after``, in the order of their cursors.
     public mutating func list<Row: APIRow>(
         _ path: String, _ scope: APIScope, also furtherScope: APIScope? = nil, operation: String, summary: String,
-        parameters: [APIParameter] = [], rows: @escaping @Sendable (APIRequest, borrowing Transaction) throws -> [Row]
+        conflict: String? = nil, parameters: [APIParameter] = [],
+        rows: @escaping @Sendable (APIRequest, borrowing Transaction) throws -> [Row]
     ) {
         precondition(path.hasPrefix("\(prefix)/api/v1/"), "\(path) does not lie under \(prefix)/api/v1/")
         let list: APIList = APIList(
-            scope: scope, furtherScope: furtherScope, operation: operation, summary: summary, parameters: parameters, row: Row.apiType
+            scope: scope, furtherScope: furtherScope, operation: operation, summary: summary, conflict: conflict, parameters: parameters,
+            row: Row.apiType
         ) { request, database in
             APIList.envelope(of: try await database.read { try rows(request, $0) }, for: request)
         }
@@ -54,12 +59,15 @@ extension RouteBook {
     }
 
     /// Lists routes of the book in the public OpenAPI document. The API's lists and the devices' routes are there anyway.
-    public mutating func promise(_ method: HTTPRequest.Method, _ paths: String...) {
-        for path in paths {
+    ///
+    /// - Parameter summaries: what each route does, by its path.
+    public mutating func promise(_ method: HTTPRequest.Method, _ summaries: KeyValuePairs<String, String>) {
+        for (path, summary) in summaries {
             guard let index: Int = routes.firstIndex(where: { $0.method == method && $0.path == path }) else {
                 preconditionFailure("\(method) \(path) is not in the book")
             }
             routes[index].isPromised = true
+            routes[index].summary = summary
         }
     }
 }

@@ -7,6 +7,21 @@ import Kernel
 import Logging
 import Postgres
 
+/// Answers in `problem+json` where the router has no handler: for a prefix of a list's path, and for a list with another method than GET.
+struct UnroutedAPIRequests<Context: RequestContext>: RouterMiddleware {
+    @concurrent
+    func handle(
+        _ request: Request, context: Context, next: @concurrent (Request, Context) async throws -> Response
+    ) async throws -> Response {
+        do {
+            return try await next(request, context)
+        } catch let error as HTTPError where error.status == .notFound {
+            guard let problem: APIProblem = APIProblem.unrouted(request) else { throw error }
+            return problem.response
+        }
+    }
+}
+
 /// Serves the API. A request is checked against the service's own Directory, and its cookies are never read.
 extension WebHost {
     func register<Context: RequestContext>(_ list: APIList, at path: String, on router: Router<Context>) {
@@ -15,9 +30,6 @@ extension WebHost {
             return await Underway.$work.withValue(Underway.within("GET \(path)")) {
                 await answer(request, pathParameters: named, from: list)
             }
-        }
-        for method in [HTTPRequest.Method.post, .put, .patch, .delete] {
-            router.on(RouterPath(path), method: method) { _, _ in APIProblem.readOnly.response }
         }
     }
 
@@ -51,7 +63,7 @@ extension WebHost {
         let school: UUID? = (pathParameters["school"] ?? pathParameters["municipality"]).map { UUID(uuidString: $0) ?? UUID() }
         guard let secret: APISecret = APISecret(String(words[1])),
             let key: KnownAPIKey = try await Directory.apiKey(with: secret, at: school, in: database)
-        else { throw APIProblem.invalidKey }
+        else { throw APIProblem.invalidKey("The key is unknown.") }
 
         let (decision, schools): (KnownAPIKey.Decision, [UUID]) =
             school.map { (key.decide(list.scope, at: $0, now: now), [$0]) } ?? key.decideAtAnySchool(list.scope, now: now)
@@ -60,7 +72,8 @@ extension WebHost {
         }
         switch decision {
         case .allowed: break
-        case .invalid: throw APIProblem.invalidKey
+        case .invalid:
+            throw APIProblem.invalidKey(key.isRevoked ? "The key is revoked." : "The key's last day was \(key.lastDay.iso).")
         case .notAdmitted: throw APIProblem.notFound
         case .lacksScope:
             throw APIProblem(

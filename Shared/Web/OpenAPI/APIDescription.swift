@@ -11,7 +11,6 @@ struct APIDescription {
         "401": "The key is missing, unknown, revoked or past its last day.",
         "403": "The key lacks the scope here.",
         "404": "There is no such resource, or the key is not admitted to it.",
-        "409": "The school keeps these data outside Zvonok.",
         "429": "The key has sent over \(KeyRateLimit.standard) requests in this minute, or too much work waits. See Retry-After.",
         "500": "The request has failed on our side.",
         "503": "The service cannot answer just now. See Retry-After.",
@@ -21,7 +20,9 @@ struct APIDescription {
     private(set) var schemas: [String: JSONText] = [:]
 
     mutating func operation(_ list: APIList) -> JSONText {
-        var responses: [String: JSONText] = Self.problems.mapValues { (why: String) -> JSONText in
+        var problems: [String: String] = Self.problems
+        problems["409"] = list.conflict
+        var responses: [String: JSONText] = problems.mapValues { (why: String) -> JSONText in
             ["description": .text(why), "content": ["application/problem+json": ["schema": ["$ref": "#/components/schemas/Problem"]]]]
         }
         responses["200"] = ["description": "One page of the list.", "content": ["application/json": ["schema": page(of: list.row)]]]

@@ -113,10 +113,11 @@ private struct Writer {
             operation["requestBody"] = requestBody(route, inputs)
         }
         if !parameters.isEmpty { operation["parameters"] = .list(parameters) }
+        if let summary: String = route.summary { operation["summary"] = .text(summary) }
         switch route.door {
         case .permitted(let permission, _):
             operation["security"] = [["session": []]]
-            operation["summary"] = .text(Self.holders(of: permission))
+            operation[route.summary == nil ? "summary" : "description"] = .text(Self.holders(of: permission))
             operation["x-permission"] = .text(permission.name)
         case .device: operation["security"] = [["device": []]]
         case .kiosk: operation["security"] = [["kiosk": []]]

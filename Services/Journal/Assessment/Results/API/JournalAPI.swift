@@ -8,19 +8,19 @@ import Web
 /// The scope `journal` of the API: the absences, marks and term marks that a school has given, wherever the pupils are today.
 package enum JournalAPI {
     package static func add(to book: inout RouteBook) {
-        let refusal: String = " A school that keeps its marks in another system answers 409."
+        let conflict: String = "The school keeps its marks in another system."
         book.list(
             "/journal/api/v1/schools/{school}/absences", .journal, operation: "list_absences",
-            summary: "The lessons of a period that pupils missed or were late for, by day and identifier." + refusal,
-            parameters: [.period], rows: { try absences($0, in: $1) })
+            summary: "The lessons of a period that pupils missed or were late for, by day and identifier.",
+            conflict: conflict, parameters: [.period], rows: { try absences($0, in: $1) })
         book.list(
             "/journal/api/v1/schools/{school}/marks", .journal, operation: "list_marks",
-            summary: "The marks for the lessons of a period, by day and identifier. Removed marks are left out." + refusal,
-            parameters: [.period], rows: { try marks($0, in: $1) })
+            summary: "The marks for the lessons of a period, by day and identifier. Removed marks are left out.",
+            conflict: conflict, parameters: [.period], rows: { try marks($0, in: $1) })
         book.list(
             "/journal/api/v1/schools/{school}/term-marks", .journal, operation: "list_term_marks",
-            summary: "All term marks of the school years, from 1 September, that a period touches, by year and identifier." + refusal,
-            parameters: [.period], rows: { try termMarks($0, in: $1) })
+            summary: "All term marks of the school years, from 1 September, that a period touches, by year and identifier.",
+            conflict: conflict, parameters: [.period], rows: { try termMarks($0, in: $1) })
     }
 
     private static func absences(_ request: APIRequest, in tx: borrowing Transaction) throws -> [Absence] {
