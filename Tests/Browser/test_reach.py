@@ -93,6 +93,7 @@ UNLINKED = [
     ("/canteen/schools/_/year-change", {"kitchen"}, "after the change of year"),
     # The permission is held, and the page is empty for this reader.
     ("/access/attendance", HEADS, "of own children"),
+    ("/identity/schools/_/api-keys/admission", {"authorisedBody"}, "only a school admits another's key"),
     ("/identity/people/_/snils", {"secretary"}, "only the curator enters the number"),
     ("/ledger/(money|services)", {"accountant"}, "of own children"),
     ("/access/my-books", FAMILY | PARTNERS, "of a school's staff; a family has /access/library"),

@@ -25,7 +25,7 @@ struct APIKeyCommand: AsyncParsableCommand {
         @OptionGroup var school: SchoolOption
         @Option(help: "The program's name, as the school reads it.") var name: String
         @Option(help: "roster, passages, money, meals, journal or town; may be repeated.") var scope: [String]
-        @Option(help: "The last day on which the key works, as 2027-12-31.") var lastDay: String
+        @Option(help: "The last day on which the key works, as 2027-12-31; at most two years ahead.") var lastDay: String
         @Option(help: "A grantor's number in the school's lists, where several may grant a scope; may be repeated.")
         var grantor: [String] = []
 
@@ -49,11 +49,15 @@ struct APIKeyCommand: AsyncParsableCommand {
             guard scopes.count == Set(scope).count else {
                 throw ValidationError("At «\(place.name)» --scope is one of: \(possible.map(\.rawValue).joined(separator: ", ")).")
             }
-            guard let last: Day = Day(lastDay), last >= place.zone.day(of: now) else {
-                throw ValidationError("--last-day is today or a later day, written as 2027-12-31.")
+            let wrongDay: ValidationError = ValidationError("--last-day is a day within two years from today, written as 2027-12-31.")
+            guard let last: Day = Day(lastDay) else { throw wrongDay }
+            let changes: ChangeAPIKeys = ChangeAPIKeys(school: place, by: nil, now: now, outbox: outbox, isByOperator: true)
+            let key: ChangeAPIKeys.Issued
+            do {
+                key = try changes.issue(title, grantors(of: scopes, at: place, in: tx), lastDay: last, in: tx)
+            } catch ChangeAPIKeys.Refused.lastDay {
+                throw wrongDay
             }
-            let changes: ChangeAPIKeys = ChangeAPIKeys(school: place, by: nil, now: now, outbox: outbox)
-            let key: ChangeAPIKeys.Issued = try changes.issue(title, grantors(of: scopes, at: place, in: tx), lastDay: last, in: tx)
             let granted: [APIKey.Scope] = try APIKey.one(key.id, at: place.id, in: tx)?.scopes ?? []
             let notes: [String] = granted.map { "\($0.scope.rawValue) is granted by \($0.grantor?.full ?? "nobody")." }
             return (key.secret, ["The key's number is \(key.number)."] + notes)
@@ -71,6 +75,11 @@ struct APIKeyCommand: AsyncParsableCommand {
                 throw ValidationError("Nobody on the staff of «\(place.name)» has the number \(unknown).")
             }
             let roles: [UUID: [RoleHeld]] = try Directory.roles(of: Set(staff.map(\.0)), in: tx)
+            for (person, number, name) in staff where grantor.contains(number) {
+                guard scopes.contains(where: { $0.mayBeGranted(by: roles[person] ?? [], at: place.id) }) else {
+                    throw ValidationError("\(number) (\(name)) may grant none of these scopes.")
+                }
+            }
             return try scopes.reduce(into: [:]) { granted, scope in
                 let able: [(UUID, String, String)] = staff.filter { scope.mayBeGranted(by: roles[$0.0] ?? [], at: place.id) }
                 let meant: [(UUID, String, String)] = able.count == 1 ? able : able.filter { grantor.contains($0.1) }
@@ -126,7 +135,7 @@ struct APIKeyCommand: AsyncParsableCommand {
             guard let (id, issuer, name) = key, let place: SchoolRecord = try Directory.school(issuer, in: tx) else {
                 throw ValidationError("No key has this number.")
             }
-            try ChangeAPIKeys(school: place, by: nil, now: now, outbox: outbox).end(id, in: tx)
+            try ChangeAPIKeys(school: place, by: nil, now: now, outbox: outbox, isByOperator: true).end(id, in: tx)
             return name
         }
     }

@@ -88,6 +88,8 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
     case apiKeyAdmitted = "api-key-admitted"
     case apiAdmissionEnded = "api-admission-ended"
     case apiScopeGranted = "api-scope-granted"
+    case apiScopeGrantedByOperator = "api-scope-granted-by-operator"
+    case apiScopeLapsed = "api-scope-lapsed"
     case apiScopeWithdrawn = "api-scope-withdrawn"
     case apiKeyUsed = "api-key-used"
     case identityLinked = "identity-linked"
@@ -190,6 +192,8 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
         case .apiKeyAdmitted: "Another school's key was admitted"
         case .apiAdmissionEnded: "The admission of another school's key was ended"
         case .apiScopeGranted: "A key was granted access"
+        case .apiScopeGrantedByOperator: "The operator granted a key access in the name of:"
+        case .apiScopeLapsed: "A key's access ended with the role of:"
         case .apiScopeWithdrawn: "A key's access was withdrawn"
         case .apiKeyUsed: "A program read data with a key"
         case .identityLinked: "An account of Gosuslugi was linked"
@@ -213,6 +217,9 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
 /// A trigger refuses every change of a written line. The log holds no names: they stand in the table `person` alone, so whoever is erased
 /// there is nameless here too.
 enum Audit {
+    /// The detail that says who acted, in a line whose author is no user of the school.
+    static let authorKey: String = "done by"
+
     /// Writes one line.
     ///
     /// - Parameters:

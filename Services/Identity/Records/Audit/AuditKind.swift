@@ -11,7 +11,10 @@ enum AuditKind: String, Sendable {
         case .files: [.schoolExported, .fileTaken]
         case .bankDetails: [.bankDetailsChanged]
         case .apiKeys:
-            [.apiKeyIssued, .apiKeyRevoked, .apiKeyAdmitted, .apiAdmissionEnded, .apiScopeGranted, .apiScopeWithdrawn, .apiKeyUsed]
+            [
+                .apiKeyIssued, .apiKeyRevoked, .apiKeyAdmitted, .apiAdmissionEnded, .apiScopeGranted, .apiScopeGrantedByOperator,
+                .apiScopeLapsed, .apiScopeWithdrawn, .apiKeyUsed,
+            ]
         case .categories: [.categoryGiven, .categoryCorrected, .categoryTaken]
         }
     }

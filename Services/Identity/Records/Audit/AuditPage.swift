@@ -53,10 +53,10 @@ struct AuditPage: Page {
             Entry(
                 id: entry.id, when: visit.format.moment(entry.at, now: visit.now),
                 what: entry.action.map { visit.tr($0.text) } ?? entry.rawAction,
-                by: entry.by?.full ?? visit.tr("the installation"),
+                by: entry.by?.full ?? entry.detail[Audit.authorKey].map { visit.tr($0) } ?? visit.tr("the installation"),
                 about: entry.aboutID == entry.byID ? nil : entry.about?.full,
                 aboutLink: entry.aboutID == entry.byID ? nil : entry.aboutID.map { Routes.address("/identity/audit", query: ["person": $0]) },
-                detail: entry.detail.isEmpty ? nil : visit.facts(entry.detail))
+                detail: entry.detail.isEmpty ? nil : visit.facts(entry.detail.filter { $0.key != Audit.authorKey }))
         }
         isEmpty = entries.isEmpty
         empty = .empty(visit.tr("Nothing was changed"), visit.tr("Nothing in the log fits what you look for."))

@@ -36,29 +36,12 @@ enum WhenAPIKeyIsUsed {
 }
 
 extension Audit {
-    /// Writes a line that names a key. A municipality has no log, so the lines of its key stand in the logs of its schools.
+    /// Writes a line that names a key.
     static func note(
         _ action: AuditAction, aboutKey key: UUID, by: UUID?, about: UUID? = nil, school: UUID, detail: [String: String] = [:], at: Date,
         id: UUID? = nil, in tx: borrowing Transaction
     ) throws {
-        let title: String? = try tx.first("select '«' || name || '» ' || number from api_key where id = \(key)", as: String.self)
-        let within: [UUID] = try Directory.schools(ofMunicipality: school, in: tx).map(\.id)
-        try note(
-            action, by: by, about: about, onlyAt: [school] + within, detail: detail.merging(["key": title ?? key.text]) { $1 }, at: at,
-            id: id, in: tx)
-    }
-}
-
-extension APIScope {
-    /// English; the catalogue has the Russian.
-    var title: String {
-        switch self {
-        case .roster: "Classes and pupils' names (roster)"
-        case .passages: "Entries and exits (passages)"
-        case .money: "Balances and movements (money)"
-        case .meals: "Meals served (meals)"
-        case .journal: "Absences and marks (journal)"
-        case .town: "The education department's figures (town)"
-        }
+        let (title, schools): (String, [UUID]) = try APIKeyFacts.inLog(key, at: school, in: tx)
+        try note(action, by: by, about: about, onlyAt: schools, detail: detail.merging(["key": title]) { $1 }, at: at, id: id, in: tx)
     }
 }

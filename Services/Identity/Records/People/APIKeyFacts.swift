@@ -39,15 +39,33 @@ enum APIKeyFacts {
             guard let scope: APIScope = APIScope(rawValue: name) else { continue }
             let after: [RoleHeld] = rights.first { $0.personID == grantor && !$0.ended }?.roles ?? []
             if [before[grantor] ?? [], after].allSatisfy({ scope.mayBeGranted(by: $0, at: school) }) { continue }
-            try tx.pipeline([
-                "select from api_key where id = \(key) for no key update",
+            let now: Date = Date()
+            let today: Day = try Directory.zone(of: school, in: tx).day(of: now)
+            let isAlive: Bool? = try tx.first(
+                "select revoked_at is null and last_day >= \(today) from api_key where id = \(key) for no key update", as: Bool.self)
+            let lapsed: Int = try tx.execute(
                 """
                 update api_key_scope set lapsed = true
-                where key_id = \(key) and school_id = \(school) and scope = \(name) and granted_by = \(grantor)
-                """,
-            ])
+                where key_id = \(key) and school_id = \(school) and scope = \(name) and granted_by = \(grantor) and not lapsed
+                """)
+            if lapsed > 0, isAlive == true {
+                // The log's own writer builds on this folder, and cannot be called from it.
+                let (title, schools): (String, [UUID]) = try inLog(key, at: school, in: tx)
+                try tx.execute(
+                    """
+                    insert into audit (id, at, action, about_person_id, schools, detail)
+                    values (\(UUID.v7(at: now)), \(now), 'api-scope-lapsed', \(grantor), \(schools),
+                        \(JSON(["key": title, "reads": scope.title])))
+                    """)
+            }
             try publish([key], to: outbox, in: tx)
         }
+    }
+
+    /// Returns how the log names a key, and whose logs have its lines. A municipality has no log, so they stand in those of its schools.
+    static func inLog(_ key: UUID, at school: UUID, in tx: borrowing Transaction) throws -> (title: String, schools: [UUID]) {
+        let title: String? = try tx.first("select '«' || name || '» ' || number from api_key where id = \(key)", as: String.self)
+        return (title ?? key.text, try [school] + Directory.schools(ofMunicipality: school, in: tx).map(\.id))
     }
 
     private static func facts(where rows: SQL, in tx: borrowing Transaction) throws -> [APIKeyChanged] {
@@ -71,6 +89,20 @@ enum APIKeyFacts {
             return try APIKeyChanged(
                 keyID: row["id"], version: row["version"], secretHash: row["secret_hash"], lastDay: row["last_day"], admissions: admissions,
                 ended: row["ended"])
+        }
+    }
+}
+
+extension APIScope {
+    /// English; the catalogue has the Russian.
+    var title: String {
+        switch self {
+        case .roster: "Classes and pupils' names (roster)"
+        case .passages: "Entries and exits (passages)"
+        case .money: "Balances and movements (money)"
+        case .meals: "Meals served (meals)"
+        case .journal: "Absences and marks (journal)"
+        case .town: "The education department's figures (town)"
         }
     }
 }

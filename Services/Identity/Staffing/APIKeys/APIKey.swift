@@ -21,12 +21,16 @@ struct APIKey: Sendable {
     let issuerID: UUID
     let issuerName: String
     let lastDay: Day
-    let isRevoked: Bool
+    let revokedAt: Date?
     /// In the order of `APIScope`.
     var scopes: [Scope] = []
 
+    /// How many days after its issue a key's last day may be.
+    static let maximumDays: Int = 731
     /// For how many days a list still shows a key that has ended.
     private static let listedDays: Int = 30
+
+    var isRevoked: Bool { revokedAt != nil }
 
     func isAlive(on day: Day) -> Bool { !isRevoked && day <= lastDay }
 
@@ -41,6 +45,18 @@ struct APIKey: Sendable {
         try all(at: school, where: "k.id = \(id)", in: tx).first
     }
 
+    /// Returns the valid key of a school that has this typed number, without its scopes. A municipality admits none.
+    static func admissible(_ typed: String, at place: SchoolRecord, on day: Day, in tx: borrowing Transaction) throws -> APIKey? {
+        guard !place.isMunicipality, let number: String = Self.number(typed: typed) else { return nil }
+        return try tx.records(
+            """
+            select k.id, k.number, k.name, k.school_id, o.name as issuer, k.last_day, k.revoked_at
+            from api_key k join school o on o.id = k.school_id
+            where k.number = \(number) and k.revoked_at is null and k.last_day >= \(day) and not o.is_municipality
+            """
+        ) { try APIKey($0) }.first
+    }
+
     /// Returns the scopes that the keys of a school, or of a municipality, can have.
     static func scopes(at place: SchoolRecord) -> [APIScope] { APIScope.allCases.filter { ($0 == .town) == place.isMunicipality } }
 
@@ -50,7 +66,7 @@ struct APIKey: Sendable {
     private static func all(at school: UUID, where condition: SQL, in tx: borrowing Transaction) throws -> [APIKey] {
         let rows: [Line] = try tx.records(
             """
-            select k.id, k.number, k.name, k.school_id, o.name as issuer, k.last_day, k.revoked_at is not null as is_revoked,
+            select k.id, k.number, k.name, k.school_id, o.name as issuer, k.last_day, k.revoked_at,
                 s.scope, s.granted_by, s.lapsed, s.used_on, p.surname, p.given_name, p.patronymic
             from api_key_scope s join api_key k on k.id = s.key_id join school o on o.id = k.school_id
                 left join person p on p.id = s.granted_by
@@ -79,14 +95,20 @@ struct APIKey: Sendable {
         let usedOn: Day?
 
         init(_ row: DatabaseRow) throws {
-            key = try APIKey(
-                id: row["id"], number: row["number"], name: row["name"], issuerID: row["school_id"], issuerName: row["issuer"],
-                lastDay: row["last_day"], isRevoked: row["is_revoked"])
+            key = try APIKey(row)
             scope = try APIScope(rawValue: row["scope"])
             grantorID = try row["granted_by"]
             grantor = try row.optionalName()
             hasLapsed = try row["lapsed"]
             usedOn = try row["used_on"]
         }
+    }
+}
+
+extension APIKey {
+    fileprivate init(_ row: DatabaseRow) throws {
+        try self.init(
+            id: row["id"], number: row["number"], name: row["name"], issuerID: row["school_id"], issuerName: row["issuer"],
+            lastDay: row["last_day"], revokedAt: row["revoked_at"])
     }
 }

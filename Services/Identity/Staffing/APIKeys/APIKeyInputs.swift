@@ -9,8 +9,7 @@ struct APIKeyInputs: Sendable {
     let name: Input<String> = Input.line(
         "name", .tr("Name of the key"), maximumLength: longestName, hint: .tr("Name the program, not a person: the log keeps this name."))
     let number: Input<String> = Input.line(
-        "number", .tr("Number of the key"), maximumLength: 40, hint: .tr("The director who issued the key finds it on the key's page.")
-    ).converted(.tr("No valid key of a school has this number."), read: { APIKey.number(typed: $0) }, written: { $0 })
+        "number", .tr("Number of the key"), maximumLength: 40, hint: .tr("The director who issued the key finds it on the key's page."))
     let scope: Input<APIScope> = Input<APIScope>.choice("scope", of: APIScope.allCases)
     let lastDay: Input<Day> = Input.day("last-day", .tr("Last day of the key"))
     let password: Input<String> = Input.secret("password", .tr("Your password"), maximumLength: 250)
@@ -18,7 +17,7 @@ struct APIKeyInputs: Sendable {
     var scopes: Input<[APIScope]> { scope.many.checked(.tr("Tick what the key may read.")) { scopes, _ in !scopes.isEmpty } }
 }
 
-/// The ticks of a form's scopes, with the field for the password. A page may have several such forms.
+/// The ticks of a form's scopes, with the field for the password.
 struct ScopeTicks: Encodable, Sendable {
     struct Tick: Encodable, Sendable {
         let id: String

@@ -28,6 +28,8 @@ struct APIKeyPage: Page {
     /// Whether the page explains how further schools admit the key.
     let isShareable: Bool
     let scopes: [Scope]
+    /// Names the accountants while `money` waits for one of them; nil otherwise.
+    let asking: String?
     let action: String
     let withdrawal: String
     /// The scopes that the reader can grant now; nil if there are none.
@@ -37,10 +39,12 @@ struct APIKeyPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let id: UUID = try visit.uuid("key")
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        let (reader, key) = try await database.read { tx -> (APIKeyReader, APIKey) in
+        let (reader, key, accountants) = try await database.read { tx -> (APIKeyReader, APIKey, [String]?) in
             let reader: APIKeyReader = try APIKeyReader(for: visit, in: tx)
             guard let key: APIKey = try APIKey.one(id, at: reader.school.id, in: tx) else { throw Problem.notFound }
-            return (reader, key)
+            let waits: Bool = key.isAlive(on: reader.today) && key.scopes.contains { $0.scope == .money && !$0.isInForce }
+            guard waits, !reader.own.contains(.money) else { return (reader, key, nil) }
+            return (reader, key, try Self.accountants(of: reader.school.id, in: tx))
         }
         let school: UUID = reader.school.id
         let isAlive: Bool = key.isAlive(on: reader.today)
@@ -57,11 +61,24 @@ struct APIKeyPage: Page {
                 used: one.usedOn.map { visit.tr("Last read: %@", visit.fullDate($0)) },
                 mayWithdraw: isAlive && one.isInForce && reader.mayWithdraw(one.scope))
         }
+        asking = accountants.map {
+            $0.isEmpty ? visit.tr("Nobody has the accountant's role yet.") : visit.tr("Whom to ask: %@.", $0.joined(separator: ", "))
+        }
         action = Routes.address("/identity/schools/{school}/api-keys/{key}", school, id)
         withdrawal = Routes.address("/identity/schools/{school}/api-keys/{key}/withdrawal", school, id)
         let open: [APIScope] = reader.own.filter { scope in isAlive && !key.scopes.contains { $0.scope == scope && $0.isInForce } }
         granting = open.isEmpty && errors == nil ? nil : ScopeTicks(open, own: open, prefix: "grant", form)
         ending = isAlive && reader.isIssuer ? Self.ending(of: key, at: school, visit) : nil
+    }
+
+    private static func accountants(of school: UUID, in tx: borrowing Transaction) throws -> [String] {
+        try tx.records(
+            """
+            select surname, given_name, patronymic from person
+            where id in (select person_id from role_held where school_id = \(school) and role = \(Role.accountant.rawValue) and not ended)
+            order by surname, id
+            """
+        ) { try $0.optionalName()?.full ?? "" }
     }
 
     private static func state(of scope: APIKey.Scope, _ visit: Visit) -> String {

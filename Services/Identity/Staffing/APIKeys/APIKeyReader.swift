@@ -31,7 +31,7 @@ struct APIKeyReader: Sendable {
 
     /// Returns «valid until …», or how the key has ended.
     func term(of key: APIKey, _ visit: Visit) -> String {
-        if key.isRevoked { return visit.tr("The key is revoked.") }
+        if let revoked: Date = key.revokedAt { return visit.tr("Revoked on %@", visit.fullDate(school.zone.day(of: revoked))) }
         let last: String = visit.fullDate(key.lastDay)
         return key.isAlive(on: today) ? visit.tr("Valid until: %@", last) : visit.tr("The key has expired. Last day: %@", last)
     }

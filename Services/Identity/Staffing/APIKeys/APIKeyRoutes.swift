@@ -25,10 +25,13 @@ struct APIKeyRoutes: Sendable {
             inputs: inputs.name.and(inputs.scopes, inputs.lastDay, inputs.password),
             again: { try await APIKeysPage(for: $0, database, errors: $1) }
         ) { try await issue($0) }
+        book.page("/identity/schools/{school}/api-keys/admission", .issueAPIKeys, about: school, inputs: inputs.number) {
+            try await APIKeyAdmissionPage(for: $0, database)
+        }
         book.form(
             "/identity/schools/{school}/api-keys/admission", .issueAPIKeys, about: school,
             inputs: inputs.number.and(inputs.scopes, inputs.password),
-            again: { try await APIKeysPage(for: $0, database, errors: $1, isAdmission: true) }
+            again: { try await APIKeyAdmissionPage(for: $0, database, errors: $1) }
         ) { try await admit($0) }
         book.page("/identity/schools/{school}/api-keys/{key}", .grantAPIScopes, about: school) { try await APIKeyPage(for: $0, database) }
         book.form(
@@ -53,6 +56,7 @@ struct APIKeyRoutes: Sendable {
             let key: ChangeAPIKeys.Issued = try changes.issue(name, scopes.granted(by: visit.viewer.personID), lastDay: lastDay, in: tx)
             return IssuedAPIKeyPage(
                 title: visit.tr("The key is issued"), name: name, secret: key.secret.text, number: key.number,
+                installation: cabinet.publicAddress, schoolID: reader.school.id,
                 address: Routes.address("/identity/schools/{school}/api-keys/{key}", reader.school.id, key.id),
                 waitsForAccountant: !scopes.allSatisfy(reader.own.contains))
         }
@@ -118,7 +122,7 @@ struct APIKeyRoutes: Sendable {
             case .noKey: throw Problem.notFound
             case .ended: throw FieldErrors(inputs.scopes, visit.tr("This key has ended, and nothing can be granted to it."))
             case .scope: throw FieldErrors(inputs.scopes, visit.tr("You cannot grant this here."))
-            case .lastDayIsPast: throw FieldErrors(inputs.lastDay, visit.tr("The last day cannot be in the past."))
+            case .lastDay: throw FieldErrors(inputs.lastDay, visit.tr("Choose a day within two years from today."))
             }
         }
     }

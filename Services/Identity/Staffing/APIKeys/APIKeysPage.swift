@@ -5,10 +5,11 @@ import Kernel
 import Postgres
 import Web
 
-/// The keys that read a school or a municipality, with the forms that issue and admit one.
+/// The keys that read a school or a municipality, with the form that issues one.
 struct APIKeysPage: Page {
     struct Row: Encodable, Sendable {
         let name: String
+        let number: String
         let address: String
         let term: String
         let reads: String?
@@ -24,13 +25,6 @@ struct APIKeysPage: Page {
         let scopes: ScopeTicks
     }
 
-    struct Admitting: Encodable, Sendable {
-        let action: String
-        let isOpen: Bool
-        let number: Field
-        let scopes: ScopeTicks
-    }
-
     static let template: String = "api-keys/index"
 
     let title: String
@@ -39,25 +33,19 @@ struct APIKeysPage: Page {
     let keys: [Row]
     /// Nil for the accountant.
     let issuing: Issuing?
-    /// Nil for the accountant, and at a municipality.
-    let admitting: Admitting?
+    /// The page that admits another school's key; nil for the accountant, and at a municipality.
+    let admission: String?
     /// The log's lines about keys; nil for a reader who has no log.
     let log: String?
 
-    /// - Parameters:
-    ///   - errors: those of the form that was refused.
-    ///   - isAdmission: whether that was the form that admits a key.
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, isAdmission: Bool = false) async throws {
-        let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let (reader, all) = try await database.read { tx -> (APIKeyReader, [APIKey]) in
             let reader: APIKeyReader = try APIKeyReader(for: visit, in: tx)
             return (reader, try APIKey.listed(at: reader.school, now: visit.now, in: tx))
         }
         let place: SchoolRecord = reader.school
         let inputs: APIKeyInputs = APIKeyInputs()
-        let offered: [APIScope] = APIKey.scopes(at: place)
-        let issue: FormRenderer = sent.ifSent(!isAdmission)
-        let admit: FormRenderer = sent.ifSent(isAdmission)
         let isDirector: Bool = reader.isIssuer && !place.isMunicipality
         title = visit.tr("Keys for programs")
         school = place.name
@@ -65,14 +53,11 @@ struct APIKeysPage: Page {
             Self.row($0, reader, visit)
         }
         let issuing: Issuing = Issuing(
-            action: Routes.address("/identity/schools/{school}/api-keys", place.id), isOpen: errors != nil && !isAdmission,
-            name: issue.field(inputs.name), lastDay: issue.field(inputs.lastDay, reader.today + 365),
-            scopes: ScopeTicks(offered, own: reader.own, prefix: "issue", issue))
-        let admitting: Admitting = Admitting(
-            action: Routes.address("/identity/schools/{school}/api-keys/admission", place.id), isOpen: isAdmission,
-            number: admit.field(inputs.number), scopes: ScopeTicks(offered, own: reader.own, prefix: "admit", admit))
+            action: Routes.address("/identity/schools/{school}/api-keys", place.id), isOpen: errors != nil,
+            name: form.field(inputs.name), lastDay: form.field(inputs.lastDay, reader.today + 365),
+            scopes: ScopeTicks(APIKey.scopes(at: place), own: reader.own, prefix: "issue", form))
         self.issuing = reader.isIssuer ? issuing : nil
-        self.admitting = isDirector ? admitting : nil
+        admission = isDirector ? Routes.address("/identity/schools/{school}/api-keys/admission", place.id) : nil
         log = isDirector ? Routes.address("/identity/audit", query: ["kind": AuditKind.apiKeys.rawValue]) : nil
     }
 
@@ -83,7 +68,8 @@ struct APIKeysPage: Page {
             return titles.isEmpty ? nil : text(titles.joined(separator: "; "))
         }
         return Row(
-            name: key.name, address: Routes.address("/identity/schools/{school}/api-keys/{key}", reader.school.id, key.id),
+            name: key.name, number: key.number,
+            address: Routes.address("/identity/schools/{school}/api-keys/{key}", reader.school.id, key.id),
             term: reader.term(of: key, visit), reads: sentence({ $0.isInForce }, { $0 }),
             notice: sentence({ !$0.isInForce && $0.grantor != nil }, { visit.tr("Ended with the grantor's role: %@.", $0) })
                 ?? sentence({ $0.grantor == nil }, { visit.tr("Not granted: %@.", $0) }))
@@ -99,6 +85,9 @@ struct IssuedAPIKeyPage: Page {
     let name: String
     let secret: String
     let number: String
+    /// The scheme and host of the API.
+    let installation: String
+    let schoolID: UUID
     /// The key's own page.
     let address: String
     /// Whether a chosen scope waits for the accountant.

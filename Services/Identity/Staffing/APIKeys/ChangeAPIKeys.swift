@@ -14,7 +14,8 @@ struct ChangeAPIKeys: Sendable {
         case ended
         /// The scope does not exist at this kind of place, or is not the author's to grant or withdraw.
         case scope
-        case lastDayIsPast
+        /// The last day is past, or over ``APIKey/maximumDays`` away.
+        case lastDay
     }
 
     struct Issued: Sendable {
@@ -25,16 +26,19 @@ struct ChangeAPIKeys: Sendable {
     }
 
     let school: SchoolRecord
-    /// Nil for the operator at the command line.
+    /// Nil for the operator at the command line, and for an act that a restore applies again.
     let by: UUID?
     let now: Date
     let outbox: Outbox
+    var isByOperator: Bool = false
 
     private var today: Day { school.zone.day(of: now) }
+    /// What the log keeps about an author who is no user.
+    private var author: [String: String] { isByOperator ? [Audit.authorKey: "the operator of the system"] : [:] }
 
     /// Issues a key with some scopes, each with its grantor. A scope that she may not grant waits for somebody who may.
     func issue(_ name: String, _ scopes: [APIScope: UUID], lastDay: Day, in tx: borrowing Transaction) throws -> Issued {
-        guard lastDay >= today else { throw Refused.lastDayIsPast }
+        guard (today...today + APIKey.maximumDays).contains(lastDay) else { throw Refused.lastDay }
         let granted: [APIScope: UUID] = try permitted(scopes, in: tx)
         let key: Issued = Issued(id: .v7(at: now), number: SetupCode.spaced(SetupCode.random()), secret: APISecret())
         try tx.execute(
@@ -50,13 +54,8 @@ struct ChangeAPIKeys: Sendable {
     /// Admits the key of another school by its number, and returns its identifier. A repetition changes nothing.
     func admit(number: String, _ scopes: [APIScope], grantor: UUID, in tx: borrowing Transaction) throws -> UUID {
         let granted: [APIScope: UUID] = try permitted(scopes.granted(by: grantor), in: tx)
-        let found: UUID? = try tx.first(
-            """
-            select k.id from api_key k join school o on o.id = k.school_id
-            where k.number = \(number) and k.revoked_at is null and k.last_day >= \(today) and not o.is_municipality
-            for no key update of k
-            """, as: UUID.self)
-        guard let id: UUID = found, !school.isMunicipality else { throw Refused.noKey }
+        try tx.execute("select from api_key where number = \(APIKey.number(typed: number)) for no key update")
+        guard let id: UUID = try APIKey.admissible(number, at: school, on: today, in: tx)?.id else { throw Refused.noKey }
         let known: APIKey? = try APIKey.one(id, at: school.id, in: tx)
         if known == nil { try note(.apiKeyAdmitted, id, in: tx) }
         try store(scopes.filter { !Self.isInForce($0, of: known) }, granted, of: id, in: tx)
@@ -92,9 +91,12 @@ struct ChangeAPIKeys: Sendable {
             try note(.apiAdmissionEnded, id, in: tx)
         } else if !key.isRevoked {
             try tx.execute("update api_key set revoked_at = \(now) where id = \(id)")
-            // The further schools learn that the key has ended, but not from whom.
-            for admitting in try tx.rows("select distinct school_id from api_key_scope where key_id = \(id)", as: UUID.self) {
-                try Audit.note(.apiKeyRevoked, aboutKey: id, by: admitting == school.id ? by : nil, school: admitting, at: now, in: tx)
+            try note(.apiKeyRevoked, id, in: tx)
+            // The further schools learn no name of the issuer's staff.
+            let detail: [String: String] = isByOperator ? author : [Audit.authorKey: "the school that issued the key"]
+            for admitting in try tx.rows("select distinct school_id from api_key_scope where key_id = \(id)", as: UUID.self)
+            where admitting != school.id {
+                try Audit.note(.apiKeyRevoked, aboutKey: id, by: nil, school: admitting, detail: detail, at: now, in: tx)
             }
         }
         try APIKeyFacts.publish([id], to: outbox, in: tx)
@@ -119,7 +121,7 @@ struct ChangeAPIKeys: Sendable {
     }
 
     private func store(_ scopes: [APIScope], _ granted: [APIScope: UUID], of key: UUID, in tx: borrowing Transaction) throws {
-        for scope in APIScope.allCases where scopes.contains(scope) {
+        for (place, scope) in APIScope.allCases.enumerated() where scopes.contains(scope) {
             try tx.execute(
                 """
                 insert into api_key_scope (key_id, school_id, scope, granted_by)
@@ -128,14 +130,16 @@ struct ChangeAPIKeys: Sendable {
                 where excluded.granted_by is not null
                 """)
             guard let grantor: UUID = granted[scope] else { continue }
+            // The log orders the lines of one moment by identifier, and these follow the line that issues or admits the key.
             try Audit.note(
-                .apiScopeGranted, aboutKey: key, by: by, about: grantor, school: school.id, detail: ["reads": scope.title], at: now, in: tx)
+                isByOperator ? .apiScopeGrantedByOperator : .apiScopeGranted, aboutKey: key, by: by, about: grantor, school: school.id,
+                detail: author.merging(["reads": scope.title]) { $1 }, at: now, id: .v7(at: now + Double(place + 1) / 1000), in: tx)
         }
         try APIKeyFacts.publish([key], to: outbox, in: tx)
     }
 
     private func note(_ action: AuditAction, _ key: UUID, _ detail: [String: String] = [:], in tx: borrowing Transaction) throws {
-        try Audit.note(action, aboutKey: key, by: by, school: school.id, detail: detail, at: now, in: tx)
+        try Audit.note(action, aboutKey: key, by: by, school: school.id, detail: author.merging(detail) { $1 }, at: now, in: tx)
     }
 }
 

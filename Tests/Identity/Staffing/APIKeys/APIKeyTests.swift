@@ -34,7 +34,7 @@ import Testing
                 [("once", "1"), ("name", "Ночь"), ("scope", scope), ("scope", "money"), ("password", password)]
                     + [("last-day", (lastDay ?? today).iso)]
             }
-            for wrong in [form(password: "wrong"), form(scope: "town"), form(lastDay: today - 1)] {
+            for wrong in [form(password: "wrong"), form(scope: "town"), form(lastDay: today - 1), form(lastDay: today + 732)] {
                 try await expectEqual(director.post(list, fields: wrong).status, .unprocessableContent)
             }
             try await expectEqual(accountant.post(list, fields: form()).status, .notFound)
@@ -46,6 +46,7 @@ import Testing
 
             let key: String = try await "\(list)/\(database.rows("select id from api_key", as: UUID.self)[0].text)"
             try await expect(!director.get(key).body.contains(secret.text))
+            try await expect(director.get(key).body.contains("К кому обратиться: Щукина Зоя"))
             let money: [String: String] = ["scope": "money", "password": Self.password]
             try await expectEqual(director.post(key, money).status, .unprocessableContent)
             try await expectEqual(accountant.post(key, ["scope": "journal", "password": Self.password]).status, .unprocessableContent)
@@ -68,7 +69,7 @@ import Testing
             try await expectEqual(director.post("\(key)/end").status, .seeOther)
             try await expectEqual(scopes(of: secret, at: own), [])
             let log: String = try await director.get("/identity/audit?kind=api-keys").body
-            for line in ["Выдан ключ", "Ключу открыт доступ", "Ключу закрыт доступ", "Отозван ключ"] {
+            for line in ["Выдан ключ", "Ключу открыт доступ", "прекратился вместе с ролью", "Ключу закрыт доступ", "Отозван ключ"] {
                 expect(log.contains(line), "\(line)")
             }
         }
@@ -84,6 +85,10 @@ import Testing
             try await expectEqual(director.get(page).status, .notFound)
             try await expectEqual(director.post(page, ["scope": "meals", "password": Self.password]).status, .notFound)
             try await expectEqual(director.post("\(page)/end").status, .notFound)
+            let shown: String = try await director.get("\(list)/admission?number=\(key.number.lowercased())").body
+            expect(shown.contains("Ночь") && shown.contains(#"name="password""#))
+            try await expect(!director.get("\(list)/admission?number=2222-2222-2222").body.contains(#"name="password""#))
+            try await expectEqual(scopes(of: key.secret, at: other), [], "looking at a key admits nothing")
             for (number, status) in [("2222-2222-2222", HTTPResponse.Status.unprocessableContent), (key.number.lowercased(), .seeOther)] {
                 let form: [String: String] = ["number": number, "scope": "passages", "password": Self.password]
                 try await expectEqual(director.post("\(list)/admission", form).status, status)
@@ -105,6 +110,12 @@ import Testing
         }
         let secret: APISecret = try await issue("--school demo --scope money --scope meals")
         try await expectEqual(scopes(of: secret, at: own), [.money, .meals])
+        let lines: [AuditLog.Entry] = try await database.read { try AuditLog(schools: [own.id], kind: .apiKeys).run(in: $0) }
+        expectEqual(lines.map { $0.detail["reads"] }, [APIScope.meals.title, APIScope.money.title, nil])
+        expectEqual(lines.map(\.action), [.apiScopeGrantedByOperator, .apiScopeGrantedByOperator, .apiKeyIssued])
+        for wrong in ["--grantor K0", "--last-day \((today + 732).iso)"] {
+            await #expect(throws: ValidationError.self, "\(wrong)") { try await issue("--school demo --scope money \(wrong)") }
+        }
         try await school.open([("staff.csv", "school,staff_number,surname,given_name,gender,role\ndemo,K3,Линёва,Ада,f,accountant\n")])
         for wrong in ["--school next --scope money", "--school demo --scope money", "--school demo --scope town", "--scope roster"] {
             await #expect(throws: ValidationError.self, "\(wrong)") { try await issue(wrong) }
