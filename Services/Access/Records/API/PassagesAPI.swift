@@ -38,7 +38,7 @@ enum PassagesAPI {
     static func add(to book: inout RouteBook) {
         book.list(
             "/access/api/v1/schools/{school}/passages", .passages, operation: "list_passages",
-            summary: "Entries and exits of a period, by day and identifier. Cancelled passages and double swipes are left out.",
+            summary: "Entries and exits of a period, by day and identifier, not by time. Cancelled ones and double swipes are left out.",
             parameters: [.period], rows: { try passages($0, in: $1) })
     }
 

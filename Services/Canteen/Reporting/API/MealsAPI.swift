@@ -52,7 +52,7 @@ enum MealsAPI {
         book.list(
             "/canteen/api/v1/schools/{school}/meals", .meals, also: .money, operation: "list_meals",
             summary: """
-                The sales of meals in a period, by day and identifier. \
+                The sales of meals in a period, by day and identifier, not by time. \
                 The buffet's goods, and sales that were refused, undone or refunded in full, are left out.
                 """,
             parameters: [.period], rows: { try meals($0, in: $1) })

@@ -64,7 +64,7 @@ enum MoneyAPI {
             APIField("account_id", "The account.") { $0.accountID },
             APIField("person_id", "The account's holder.") { $0.personID },
             APIField("is_pupil", "False for a member of staff, whom the roster does not list.") { $0.isPupil },
-            APIField("position", "The line's number in its account, from 1.") { $0.position },
+            APIField("position", "The line's number in its account. A moved account's lines may begin above 1.") { $0.position },
             APIField("day", "The school's day of the posting. An offline sale may have been made earlier.") { $0.day },
             APIField("posted_at", "When the movement was posted.") { $0.postedAt },
             APIField("kind", "A reversal cancels a charge, a refund gives some or all of it back, and a return undoes a top-up.") {
@@ -74,7 +74,7 @@ enum MoneyAPI {
             APIField("balance", "The account's balance after the movement, in kopecks.") { $0.balance },
             APIField("purchase", "What was paid for: a purchase at a till, a class's meal or a paid service.") { $0.purchase },
             APIField("method", "How money was paid in or returned.") { $0.method },
-            APIField("sale_id", "The canteen's sale that was charged or refunded, as in the list of meals.") { $0.saleID },
+            APIField("sale_id", "The canteen's sale that was charged or refunded. The list of meals omits a buffet's sale.") { $0.saleID },
         ]
 
         var cursor: APICursor { APICursor(number: position, id: accountID) }
@@ -83,14 +83,16 @@ enum MoneyAPI {
     static func add(to book: inout RouteBook) {
         book.list(
             "/ledger/api/v1/schools/{school}/accounts", .money, operation: "list_accounts",
-            summary: "The accounts that the school holds now, with their balances, by identifier.", rows: { try accounts($0, in: $1) })
+            summary: "The accounts that the school holds now, with their balances, by identifier. A moved pupil's is at his new school.",
+            rows: { try accounts($0, in: $1) })
         book.list(
             "/ledger/api/v1/schools/{school}/movements", .money, operation: "list_movements",
             summary: """
                 The movements that were posted in a period while the school held their account, by account and position. \
                 A movement never changes; another movement corrects it.
                 """,
-            parameters: [.period, .id("account_id", about: "Lists only this account's movements.")], rows: { try movements($0, in: $1) })
+            parameters: [.period, .id("account_id", about: "Lists only this account's movements; 404 unless the school has held it.")],
+            rows: { try movements($0, in: $1) })
     }
 
     private static func accounts(_ request: APIRequest, in tx: borrowing Transaction) throws -> [Account] {
@@ -110,6 +112,10 @@ enum MoneyAPI {
     /// Reads one account after another until the page is full. An outer `order by` with the position could read all accounts first.
     private static func movements(_ request: APIRequest, in tx: borrowing Transaction) throws -> [Movement] {
         let school: UUID = request.schoolID
+        if let account: UUID = request.id("account_id") {
+            let isOwn: SQL = "select true from \(EarlierAccounts.of(school, since: .distantPast)) own where id = \(account)"
+            guard try tx.first(isOwn, as: Bool.self) != nil else { throw Problem.notFound }
+        }
         let period: Range<Date> = request.moments
         let isAsked: SQL = request.id("account_id").map { "id = \($0)" } ?? "true"
         let isAhead: SQL = request.after.map { "id >= \($0.id)" } ?? "true"

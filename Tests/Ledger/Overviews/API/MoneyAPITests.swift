@@ -84,8 +84,12 @@ import Testing
             let left: [Balance] = try await program.rows(address("accounts"))
             expectEqual(Set(left.map(\.personId)), [school.egor, school.timur])
             try await school.topUp(school.egor, 5)
-            let foreign: String = address("movements?account_id=\(Account.id(of: school.egor).text)", at: lyceum.schoolID)
-            try await expectEqual(program.rows(foreign, during: today), [Line]())
+            let moved: [Line] = try await program.rows(address("movements?account_id=\(Account.id(of: school.masha).text)"), during: today)
+            expectEqual(moved, former)
+            for foreign in [Account.id(of: school.egor), UUID()] {
+                let list: String = "movements?account_id=\(foreign.text)&from=\(school.today.iso)&to=\(school.today.iso)"
+                try await expectEqual(program.status(of: address(list, at: lyceum.schoolID)), .notFound)
+            }
         }
     }
 }

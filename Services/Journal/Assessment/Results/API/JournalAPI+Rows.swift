@@ -47,7 +47,7 @@ extension JournalAPI {
                 APIField("id", "The entry's identifier, as in events. A correction keeps it.") { entry($0).id },
                 APIField("pupil_id", "The pupil.") { entry($0).pupilID },
                 APIField("lesson_id", "The lesson, as in events.") { entry($0).lessonID },
-                APIField("class_id", "The class in whose gradebook the lesson stands, or the elective course.") { entry($0).classID },
+                APIField("class_id", "The lesson's class, or its elective course, which the list of classes omits.") { entry($0).classID },
                 APIField("day", "The day of the lesson.") { entry($0).day },
                 APIField("lesson_number", "The lesson's number in its day.") { entry($0).lessonNumber },
                 APIField("subject", "The subject's code; `other` unless it has one of the usual names.") { entry($0).subject.code },

@@ -6,27 +6,28 @@ import Web
 enum SubjectCode: String, APIChoice {
     case algebra, algebraAndCalculus, art, astronomy, behaviour, biology, chemistry, chinese, computing, ecology, economics, english
     case foreignLanguage, french, geography, geometry, german, history, historyOfRussia, individualProject, italian, law, literature
-    case mathematics, music, nativeLanguage, nativeLiterature, naturalScience, physicalEducation, physics, reading, russian
-    case safetyAndDefence, socialStudies, spanish, statistics, technicalDrawing, technology, worldAround, worldHistory
-    case other
+    case mathematics, music, nativeLanguage, nativeLiterature, naturalScience, physicalEducation, physics, reading
+    case religionAndEthics, russian, safetyAndDefence, socialStudies, spanish, statistics, technicalDrawing, technology, worldAround
+    case worldHistory, other
 
+    /// The subjects' full names. ``SubjectMeanings`` knows their abbreviations and other names.
     private static let names: [String: SubjectCode] = [
         "Алгебра": .algebra, "Алгебра и начала математического анализа": .algebraAndCalculus, "Изобразительное искусство": .art,
-        "Астрономия": .astronomy, Behaviour.subject: .behaviour, "Биология": .biology, "Химия": .chemistry, "Китайский язык": .chinese,
-        "Информатика": .computing, "Экология": .ecology, "Экономика": .economics, "Английский язык": .english,
-        "Иностранный язык": .foreignLanguage, "Французский язык": .french, "География": .geography, "Геометрия": .geometry,
-        "Немецкий язык": .german, "История": .history, "История России": .historyOfRussia, "Индивидуальный проект": .individualProject,
-        "Итальянский язык": .italian, "Право": .law, "Литература": .literature, "Математика": .mathematics, "Музыка": .music,
+        "Астрономия": .astronomy, Behaviour.subject: .behaviour, "Биология": .biology, "Химия": .chemistry, "Китайский": .chinese,
+        "Информатика": .computing, "Экология": .ecology, "Экономика": .economics, "Английский": .english,
+        "Иностранный": .foreignLanguage, "Французский": .french, "География": .geography, "Геометрия": .geometry,
+        "Немецкий": .german, "История": .history, "История России": .historyOfRussia, "Индивидуальный проект": .individualProject,
+        "Итальянский": .italian, "Право": .law, "Литература": .literature, "Математика": .mathematics, "Музыка": .music,
         "Родной язык": .nativeLanguage, "Родная литература": .nativeLiterature, "Естествознание": .naturalScience,
-        "Физическая культура": .physicalEducation, "Физкультура": .physicalEducation, "Физика": .physics,
-        "Литературное чтение": .reading, "Русский язык": .russian, "Основы безопасности и защиты Родины": .safetyAndDefence,
-        "Обществознание": .socialStudies, "Испанский язык": .spanish, "Вероятность и статистика": .statistics,
-        "Черчение": .technicalDrawing, "Технология": .technology, "Труд": .technology, "Труд (технология)": .technology,
+        "Физическая культура": .physicalEducation, "Физика": .physics, "Литературное чтение": .reading,
+        "Основы религиозных культур и светской этики": .religionAndEthics, "Русский язык": .russian,
+        "Основы безопасности и защиты Родины": .safetyAndDefence, "Обществознание": .socialStudies, "Испанский": .spanish,
+        "Вероятность и статистика": .statistics, "Черчение": .technicalDrawing, "Труд (технология)": .technology,
         "Окружающий мир": .worldAround, "Всеобщая история": .worldHistory,
     ]
-    private static let foldedNames: [String: SubjectCode] = Dictionary(names.map { ($0.key.foldedLine, $0.value) }) { $1 }
+    private static let codes: [[String]: SubjectCode] = Dictionary(names.map { ($0.key.foldedWords, $0.value) }) { $1 }
 
-    init(name: String) { self = Self.foldedNames[name.foldedLine] ?? .other }
+    init(name: String) { self = Self.codes[name.foldedWords] ?? Self.codes[SubjectMeanings.family(name).foldedWords] ?? .other }
 }
 
 /// The codes and identifiers of a school's subjects, each worked out once for a page.

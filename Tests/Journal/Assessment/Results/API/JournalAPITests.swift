@@ -97,6 +97,12 @@ import Testing
 
     @Test("every usual subject and every stored mark has a code") func codes() {
         expectEqual(SchoolSubjects.usual.filter { SubjectCode(name: $0.uppercased()) == .other }, [])
+        let typed: [String: SubjectCode] = [
+            "ИЗО": .art, "ОБЗР": .safetyAndDefence, "ОБЖ": .safetyAndDefence, "Физ-ра": .physicalEducation, "Труд": .technology,
+            "ОРКСЭ": .religionAndEthics, "Алгебра": .algebra, "Алгебра и начала анализа": .algebraAndCalculus,
+            "Иностранный язык (английский)": .english, "Робототехника": .other,
+        ]
+        for (name, code) in typed { expectEqual(SubjectCode(name: name), code, "\(name)") }
         let stored: [String] = ["5", "4", "3", "2", "1", "зач", "незач", "осв", "н/а", "обр", "уд", "неуд"]
         expectEqual(stored.compactMap { JournalAPI.MarkCode(stored: $0) }, JournalAPI.MarkCode.allCases)
     }

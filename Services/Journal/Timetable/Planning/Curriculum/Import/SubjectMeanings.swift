@@ -106,8 +106,8 @@ struct SubjectMeanings {
         return found.mapValues(\.withoutRepeats)
     }
 
-    /// Returns a text that the names of one subject have in common.
-    private static func family(_ name: String) -> String {
+    /// Returns a text that the names of one subject have in common: the folded words of its full name, or a language's adjective.
+    static func family(_ name: String) -> String {
         let words: [String] = name.foldedWords
         let rest: [String] = words.filter { $0 != foreign && $0 != "язык" }
         if rest.isEmpty, words.contains(foreign) { return foreign }
