@@ -11,7 +11,7 @@ import manual
 from site_of_tests import Site, eventually
 from test_manual import shell
 
-ISSUE, REVOKE, FIRST_REQUEST, EXPORT, MAKE_QUEUE, CONSUME = manual.blocks(manual.OF_PROGRAMS, "sh")
+ISSUE, REVOKE, FIRST_REQUEST, PASSAGES, EXPORT, MAKE_QUEUE, CONSUME = manual.blocks(manual.OF_PROGRAMS, "sh")
 STAFF = "school,staff_number,surname,given_name,gender,role\nfive,S901,Орлова,Анна,f,director\nfive,S902,Щукина,Зоя,f,accountant\n"
 
 
@@ -37,6 +37,17 @@ def test_a_key_reads_and_exports_until_it_is_revoked(site: Site, tmp_path: Path)
     folder = tmp_path / site.value("select id from identity.school where code = 'five'")
     assert len(list(folder.glob("passages-*.jsonl"))) == 7
     assert sum(json.loads(row)["is_pupil"] for row in (folder / "accounts.jsonl").read_text().splitlines()) >= 2
+    passages = shell(f"{given}SCHOOL={folder.name}\n{PASSAGES}", site, tmp_path)
+    assert passages.returncode == 0 and '"has_more":false' in passages.stdout, passages.stdout
+
+    narrow = shell(ISSUE.replace("--school s5", "--school five").replace("--scope passages ", "") + 'echo "$ZVONOK_KEY"', site, tmp_path)
+    for service in ("access", "ledger"):
+        keys = f"select count(*) from {service}.directory_api_key"
+        eventually(f"{service} knows the second key", lambda keys=keys: site.value(keys) == "2")
+    (folder / "accounts.jsonl").unlink()
+    refused = shell(given.replace(secret, narrow.stdout.split()[-1]) + EXPORT, site, tmp_path)
+    assert refused.returncode == 1 and "403 The key lacks the scope passages" in refused.stdout, refused.stdout
+    assert (folder / "accounts.jsonl").exists()
 
     assert shell(REVOKE.replace("NUMBER", number), site, tmp_path).returncode == 0
     assert '"status":401' in shell(given + FIRST_REQUEST, site, tmp_path).stdout
