@@ -41,11 +41,20 @@ extension AttendanceCount {
         self.init(pupils: isKnown ? 0 : nil)
         guard isKnown else { return }
         var evidence: [AttendanceEvidence] = []
-        for today in days where !today.pupils.isEmpty {
+        let arrived: Set<UUID> = try Self.arrived(in: days, of: school, on: day, by: time, in: tx)
+        for today in days {
+            // Of a pupil who has arrived and whom nothing has seen here, it is only known that he is expected.
+            let unseen: Int = today.members.count { member in
+                arrived.contains(member.id) && !today.pupils.contains { $0.child.id == member.id && $0.day.hasCome(by: time) }
+            }
+            pupils = (pupils ?? 0) + unseen
+            expected += unseen
+            guard !today.pupils.isEmpty else { continue }
             let learning: LearningDay = today.timetable.schoolDays.learningDay(day, of: today.classID)
             let isSentHome: Bool = learning.homePeriod.map { $0.kind != .mayStayHome } ?? (learning.lessons == .cancelled)
             let departed: Set<UUID> = learning.isExpectedAtSchool ? try Self.departed(from: today, on: day, school.zone, in: tx) : []
-            let finishing: [PupilDay] = today.pupils.filter { departed.contains($0.child.id) && $0.day.hasCome(by: time) }.map(\.day)
+            let moved: Set<UUID> = departed.union(arrived)
+            let finishing: [PupilDay] = today.pupils.filter { moved.contains($0.child.id) && $0.day.hasCome(by: time) }.map(\.day)
             evidence.append(add(today.pupils.map(\.day), finishing: finishing, isSentHome: isSentHome, at: time))
         }
         // A small class in which everybody has a note does not make the school's day known.
@@ -65,9 +74,35 @@ extension AttendanceCount {
         return gone.subtracting(next.flatMap(\.pupils).filter(\.day.hasSchoolDay).map(\.child.id))
     }
 
+    /// Returns the pupils whom an order has brought from another school during the day, and for whom no lesson waits in a class that
+    /// learns. It leaves out those whom their former school counts.
+    private static func arrived(
+        in days: [ClassToday], of school: SchoolRecord, on day: Day, by time: TimeOfDay, in tx: borrowing Transaction
+    ) throws -> Set<UUID> {
+        func isAtSchool(_ today: ClassToday) -> Bool { today.timetable.schoolDays.learningDay(day, of: today.classID).isExpectedAtSchool }
+        let idle: [UUID] = days.filter(isAtSchool).flatMap { today -> Set<UUID> in
+            let timetable: SchoolTimetable = today.timetable
+            guard timetable.hasUnlistedLessons(today.classID, on: day) || !timetable.slots(of: today.classID, on: day).isEmpty else {
+                return []
+            }
+            return Set(today.members.map(\.id)).subtracting(today.pupils.filter(\.day.hasSchoolDay).map(\.child.id))
+        }
+        var arrived: Set<UUID> = []
+        var former: Set<UUID> = []
+        for move in try Directory.moves(of: idle, during: DayRange(day), in: tx) {
+            for left in move.finishing.map(\.place) where left.schoolID != school.id {
+                arrived.insert(move.pupilID)
+                former.insert(left.classID)
+            }
+        }
+        guard !arrived.isEmpty else { return [] }
+        let before: [ClassToday] = try ClassToday.of(Directory.classes(former.sorted(), in: tx), on: day, school.zone, members: [:], in: tx)
+        return arrived.subtracting(before.filter(isAtSchool).flatMap(\.pupils).filter { $0.day.hasCome(by: time) }.map(\.child.id))
+    }
+
     /// Adds the pupils of one class, and returns the evidence about those who are expected.
     ///
-    /// - Parameter finishing: those of `days` who have come and have departed since. No lesson waits for them, but they count.
+    /// - Parameter finishing: those of `days` who have come, and whom an order has moved. No lesson waits for them, but they count.
     private mutating func add(_ days: [PupilDay], finishing: [PupilDay], isSentHome: Bool, at time: TimeOfDay) -> AttendanceEvidence {
         let learning: [PupilDay] = days.filter(\.hasSchoolDay)
         let due: [PupilDay] = learning.filter { $0.isTaught && $0.isExpected } + finishing

@@ -42,7 +42,8 @@ struct DepartmentPage: Page {
     let chartGaps: String?
     /// Explains the starred days of the charts.
     let partialDays: String?
-    let sheet: String
+    /// Nil if neither today nor the earlier days have a school.
+    let sheet: String?
     let empty: StateBlock?
 }
 
@@ -84,10 +85,12 @@ extension DepartmentPage {
         charts = Self.charts(days, visit)
         chartGaps = charts.isEmpty ? nil : Self.gaps(days, visit)
         partialDays = charts.isEmpty ? nil : Self.partialDays(days, visit)
-        sheet = Routes.address("/journal/municipalities/{municipality}/today.xlsx", id)
-        empty =
-            town.schools.isEmpty
-            ? .empty(visit.tr("The municipality has no schools yet"), visit.tr("A school appears here once it has classes.")) : nil
+        sheet = town.schools.isEmpty && days.isEmpty ? nil : Routes.address("/journal/municipalities/{municipality}/today.xlsx", id)
+        let none: StateBlock =
+            days.isEmpty
+            ? .empty(visit.tr("The municipality has no schools yet"), visit.tr("A school appears here once it has classes."))
+            : .empty(visit.tr("The municipality has no open schools today"), visit.tr("The earlier days are below."))
+        empty = town.schools.isEmpty ? none : nil
     }
 
     private static func summary(_ sum: AttendanceSum, _ visit: Visit) -> String {

@@ -127,6 +127,13 @@ struct DepartmentTests: ClassChangeSuite {
         try await school.serve { [self] client in
             let page: String = try await School.opened(address, by: school.reader(school.stranger, client))
             expect(page.contains("66,7") && !page.contains("Лицей"))
+
+            let last: SchoolChanged = SchoolChanged(
+                schoolID: school.school, version: 3, name: "Набережная", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                municipalityID: isClosed ? town : nil, closedOn: isClosed ? School.today : nil, placements: isClosed ? nil : moved)
+            try await school.database.transaction { try Directory.apply([Told(last)], in: $0) }
+            let emptied: String = try await School.opened(address, by: school.reader(school.stranger, client))
+            for words in ["нет работающих школ", "66,7", address + ".xlsx"] { expect(emptied.contains(words), "\(words)") }
         }
     }
 
@@ -222,6 +229,28 @@ struct DepartmentTests: ClassChangeSuite {
         let later: Date = School.noon + CountAttendance.idlePause
         try await expectEqual(count(at: later), AttendanceCount(pupils: 1, expected: 1, recorded: 1, present: 1))
         try await expectEqual(presentAtLyceum(), [1])
+    }
+
+    @Test("CT-2: a pupil who changes school before anything has seen him is expected at exactly one school")
+    func movedUnseen() async throws {
+        try await openTown()
+        let today: Day = try day(20)
+        let moved: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: lyceum, classID: theirClass, accountNumber: school.masha.text,
+            pupilCode: school.masha.text, since: today,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: today - 1)],
+            begunDays: [BegunDay(day: today, schoolID: school.school, classID: school.schoolClass)])
+        try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+        func expected(at now: Date) async throws -> [Int?] {
+            let own: AttendanceCount? = try await count(at: now)
+            let rows: [StoredAttendance] = try await school.database.read { [lyceum] in
+                try StoredAttendance.all(of: [lyceum], from: today, in: $0)
+            }
+            return [own?.expected, rows.first?.count.expected]
+        }
+        try await expectEqual(expected(at: School.noon), [1, 1])
+        try await buy(school.masha, at: school.school)
+        try await expectEqual(expected(at: School.noon + CountAttendance.idlePause), [2, 0])
     }
 
     @Test("CT-2: a pupil who is withdrawn after he has come still counts on that day") func withdrawnDuringDay() async throws {
