@@ -11,11 +11,12 @@ extension TownFigure {
     private static let schoolInput: Input<UUID> = .identifier("of-school")
     private static let partInput: Input<Part> = .choice("part", of: Part.allCases)
     private static let budgetInput: Input<MealBudget> = .choice("budget", of: MealBudget.allCases)
+    private static let shareInput: Input<MealBudget> = .choice("share", of: MealBudget.allCases)
     private static let gradesInput: Input<BudgetReport.Grades> = .choice("grades", of: BudgetReport.Grades.allCases)
     private static let titleInput: Input<String> = .line("category", maximumLength: 200)
 
     static let monthInputs: any Inputs = MealMonthForms.month.and(lastMonth)
-    static let inputs: any Inputs = monthInputs.and(schoolInput, partInput, budgetInput, gradesInput, titleInput)
+    static let inputs: any Inputs = monthInputs.and(schoolInput, partInput, budgetInput, gradesInput, titleInput, shareInput)
 
     /// Returns the months that a request names, in either order. Of a longer range than `mostMonths`, the first ones are taken.
     static func months(askedIn visit: Visit) -> ClosedRange<Month> {
@@ -40,6 +41,8 @@ extension TownFigure {
             town: try visit.uuid("municipality"), months: Self.months(askedIn: visit), school: visit.query(Self.schoolInput),
             part: visit.query(Self.partInput), budget: visit.query(Self.budgetInput), grades: visit.query(Self.gradesInput),
             title: visit.query(Self.titleInput))
+        // Percentages divide a school's whole report, so a part of it has no shares.
+        if part == nil, budget == nil, grades == nil { share = visit.query(Self.shareInput) }
     }
 
     /// The address of the page that shows the figure by school and day.
@@ -48,7 +51,7 @@ extension TownFigure {
             "/ledger/municipalities/{municipality}/month/days", town,
             query: [
                 "month": months.lowerBound.iso, "to": lastOfSeveral, "of-school": school, "part": part?.rawValue,
-                "budget": budget?.rawValue, "grades": grades?.rawValue, "category": title,
+                "budget": budget?.rawValue, "grades": grades?.rawValue, "category": title, "share": share?.rawValue,
             ])
     }
 

@@ -26,6 +26,8 @@ struct TownFigure: Sendable {
     var grades: BudgetReport.Grades?
     /// The title of that row, as in `TownMonth.Subject`. It counts only together with `grades`.
     var title: String?
+    /// The budget whose share of the entries is meant, where percentages divide them. It selects no entries.
+    var share: MealBudget?
 
     var days: ClosedRange<Day> { months.lowerBound.first...months.upperBound.last }
 

@@ -60,12 +60,11 @@ extension TownMonth {
         var parts: [Paper.Part] = []
         if let own {
             let facts: [Paper.Block] = shares.budgets.flatMap { budget -> [Paper.Block] in
-                let whole: Paper.Block = .fact(Self.title(of: budget, visit), .money(shares[budget]))
+                let whole: Paper.Block = .fact(visit.title(ofShare: budget, in: shares), .money(shares[budget]))
                 guard let part = corrected(from: budget) else { return [whole] }
                 return [whole, .fact(visit.tr("Including corrections of closed months, ₽"), .money(part))]
             }
-            let divided: String = visit.tr("The sums by budget follow the percentages of the rates. Acts and debts keep the paying budget.")
-            let division: [Paper.Block] = shares.isDivided ? [.notice(divided)] : []
+            let division: [Paper.Block] = visit.note(on: shares).map { [.notice($0)] } ?? []
             let blocks: [Paper.Block] = notices + [.table(categoryTable(own, visit))] + facts + division
             parts.append(Paper.Part(visit.tr("By category"), orientation: .landscape, blocks: blocks))
         }
@@ -81,7 +80,7 @@ extension TownMonth {
     }
 
     private func lineColumns(_ visit: Visit) -> [TableColumn] {
-        [.init(visit.tr("Category")), .init(visit.tr("Budget")), .init(visit.tr("Grades"), .mark)] + figureColumns(visit)
+        [.init(visit.tr("Category")), .init(visit.tr("Paying budget")), .init(visit.tr("Grades"), .mark)] + figureColumns(visit)
     }
 
     private func cells(_ figures: Figures, hasMean: Bool = true) -> [TableCell] {
@@ -121,7 +120,8 @@ extension TownMonth {
             return TableRow(school.state == .unknown ? named : named + sums(school.own, school.lines, school.shares))
         }
         if let own { body.append(TableRow([.text(visit.tr("All schools")), .empty] + sums(own, lines, shares), .total)) }
-        let titles: [String] = [visit.tr("Corrections, ₽"), visit.tr("With corrections, ₽")] + budgets.map { Self.title(of: $0, visit) }
+        let titles: [String] =
+            [visit.tr("Corrections, ₽"), visit.tr("With corrections, ₽")] + budgets.map { visit.title(ofShare: $0, in: shares) }
         let named: [TableColumn] = [.init(visit.tr("School")), .init(visit.tr("Month"))]
         return DataTable(
             name: visit.tr("By school"), columns: named + figureColumns(visit) + titles.map { TableColumn($0, .figure) }, rows: body)

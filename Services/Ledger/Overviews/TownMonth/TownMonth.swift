@@ -41,7 +41,7 @@ struct TownMonth: Sendable {
         let shares: BudgetShares
         /// The closed months that these months correct.
         let correctedMonths: Set<Month>
-        /// Whether the accountant has yet to decide about meals of these months or earlier ones.
+        /// Whether the accountant has yet to decide about the municipality's meals of these months or earlier ones.
         let awaitsRecount: Bool
     }
 
@@ -145,16 +145,26 @@ extension TownMonth {
         let reports: [Day] = zip(schools, lasts).map { school, last in
             (sums[school.id] ?? []).map(\.lastReport).reduce(Month(of: last).first, max)
         }
+        let suppliers: [UUID] = schools.map { OrganisationAccount.supplier.id(of: $0.id) }
+        // Only an account's first day to recount is stored. If that precedes the school's stay, the account must have eaten during it.
         let rows: [(UUID, Books)] = try tx.records(
             """
+            with placed as materialized \(Directory.placements(inMunicipality: whole.town))
             select s.id, exists (select from closed_month where school_id = s.id and month >= s.last_report offset 0) as is_closed,
                 exists (select from closed_month where school_id = s.id and month between s.first_month and s.last_day offset 0)
                     or exists (select from told_month where school_id = s.id and month between s.first_month and s.last_day offset 0)
                     or exists (select from cash_movement where school_id = s.id and month between s.first_month and s.last_day offset 0)
                     as has_meals,
-                exists (select from account_to_recount where school_id = s.id and first_day <= s.last_day offset 0) as awaits_recount
-            from unnest(\(schools.map(\.id))::uuid[], \(firsts)::date[], \(lasts)::date[], \(reports)::date[])
-                s (id, first_month, last_day, last_report)
+                exists (
+                    select from account_to_recount due join placed using (school_id)
+                    where school_id = s.id and due.first_day <= least(s.last_day, placed.until_on) and (
+                        due.first_day >= placed.from_on or exists (
+                            select from charge
+                            where account_id = due.account_id and payee_id = s.supplier_id and portions is not null
+                                and coalesce(meal_on, business_on) between placed.from_on and least(s.last_day, placed.until_on) offset 0))
+                    offset 0) as awaits_recount
+            from unnest(\(schools.map(\.id))::uuid[], \(suppliers)::uuid[], \(firsts)::date[], \(lasts)::date[], \(reports)::date[])
+                s (id, supplier_id, first_month, last_day, last_report)
             """
         ) { try ($0["id"], Books(isClosed: $0["is_closed"], hasMeals: $0["has_meals"], awaitsRecount: $0["awaits_recount"])) }
         return Dictionary(uniqueKeysWithValues: rows)

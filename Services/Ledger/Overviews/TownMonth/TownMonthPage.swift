@@ -53,8 +53,8 @@ struct TownMonthPage: Page {
     let address: String
     let warnings: [String]
     let budgets: [Budget]
-    /// Whether the sums by budget follow the rates' percentages.
-    let isDivided: Bool
+    /// Names the percentages that have divided the sums by budget; nil if none have.
+    let division: String?
     let rows: [Row]
     /// Nil if no school has data.
     let ownTotal: Row?
@@ -91,7 +91,7 @@ extension TownMonthPage {
         address = Routes.address("/ledger/municipalities/{municipality}/month", town.id)
         warnings = town.warnings(visit)
         budgets = town.shares.budgets.map { Budget($0, of: town, visit) }
-        isDivided = town.shares.isDivided
+        division = visit.note(on: town.shares)
         rows = town.rows(areCorrections: false).map { Self.row(of: $0, in: town, visit) }
         ownTotal = town.own.map { Row(town.titleOfTotal(visit), $0, of: TownFigure(town: town.id, months: town.months, part: .own), visit) }
         corrections = town.rows(areCorrections: true).map { Self.row(of: $0, in: town, visit) }
@@ -131,10 +131,10 @@ extension TownMonthPage {
 
 extension TownMonthPage.Budget {
     fileprivate init(_ budget: MealBudget, of town: TownMonth, _ visit: Visit) {
-        // A share in percent has no days of its own, so it opens to the whole report with each school's shares.
-        let figure: TownFigure = TownFigure(town: town.id, months: town.months, budget: town.shares.isDivided ? nil : budget)
+        var figure: TownFigure = town.whole
+        if town.shares.isDivided { figure.share = budget } else { figure.budget = budget }
         self.init(
-            title: TownMonth.title(of: budget, visit), budget: budget.rawValue, amount: town.shares[budget],
+            title: visit.title(ofShare: budget, in: town.shares), budget: budget.rawValue, amount: town.shares[budget],
             amountText: visit.plain(town.shares[budget]), correctedText: town.corrected(from: budget).map(visit.plain),
             lines: figure.address)
     }

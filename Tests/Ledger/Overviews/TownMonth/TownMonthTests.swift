@@ -180,6 +180,13 @@ import Testing
             try await expect(cabinet.reader(officer).get(address + "?month=\(Month(of: day).iso)").body.contains("не учтён: Гимназия."))
             let page: String = try await cabinet.accountant().get(RecountPage.address(school.school, Month(of: day))).body
             expect(page.contains("норма — 70,50") && page.contains("оплачено до 84,05"))
+            for (version, first, isAwaited) in [(10, day + 1, false), (11, day, true)] as [(Int64, Day, Bool)] {
+                let joined: SchoolChanged = SchoolChanged(
+                    schoolID: school.school, version: version, name: "Гимназия", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                    municipalityID: town, placements: [SchoolPlacement(municipalityID: town, first: first)])
+                try await school.database.transaction { try Directory.apply([Told(joined)], in: $0) }
+                try await expectEqual(read(Month(of: first)).schools.map(\.awaitsRecount), [isAwaited])
+            }
             try await meals.recount()
             try await expectEqual(read(Month(of: day)).schools.map(\.awaitsRecount), [false])
         }
@@ -205,6 +212,28 @@ import Testing
             expect(one.contains("октября") && one.contains("82,00") && !one.contains("Маша"))
             figure.school = .v7()
             try await expectEqual(reader.get(figure.address).status, .notFound)
+        }
+    }
+
+    @Test("CT-3: a budget's share opens to a page whose total is that share") func share() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let meals: RecountSchool = RecountSchool(books: school)
+            let day: Day = school.today - 1
+            let percentages: BudgetPercentages = BudgetPercentages(federal: 7_000, regional: 2_000, municipal: 1_000)
+            let terms: MealTerms = MealTerms(grades: 1...4, meals: ["lunch"], budget: .federal, percentages: percentages)
+            let category: MealCategoryChanged = MealCategoryChanged(
+                categoryID: meals.primary, version: 1, schoolID: school.school, title: "Начальная школа", kind: .grade, gradeFrom: 1,
+                gradeTo: 4, meals: ["lunch"], budget: .federal, rates: [MealRate(from: day - 30, amount: .roubles(80), terms: terms)])
+            try await meals.seat()
+            try await join(school.school, "Гимназия")
+            try await school.database.transaction { try WhenRightsChange.react(to: Received(category), in: $0, at: school.now) }
+            try await meals.eat(school.masha, on: day)
+            let reader: Browser = try await cabinet.reader(officer)
+            try await expect(reader.get(address + "?month=\(Month(of: day).iso)").body.contains("share=regional"))
+            let figure: TownFigure = TownFigure(town: town, months: Month(of: day)...Month(of: day), share: .regional)
+            let page: String = try await reader.get(figure.address).body
+            expect(page.contains(#"Всего</th><td class="a">16,00"#) && page.contains("80,00"))
+            expect(!page.contains("56,00") && !page.contains("Средняя стоимость"))
         }
     }
 
