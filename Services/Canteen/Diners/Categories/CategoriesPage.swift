@@ -58,7 +58,7 @@ extension CategoriesPage {
         let town: TownOffer
         let mayGive: Bool
         let mayLoadBalances: Bool
-        var offered: [OfferedDocument] = []
+        var offered: [OfferedDocument.Row] = []
     }
 
     /// - Parameter school: nil for the request's school.
@@ -88,7 +88,7 @@ extension CategoriesPage {
                 mayLoadBalances: Directory.decide(visit.viewer, .loadOpeningBalances, about: .school(chosen.id), on: today, in: tx)
                     == .allowed)
             if reading.mayGive, !reading.town.links.isEmpty {
-                reading.offered = try OfferedDocument.all(to: chosen, among: reading.categories, on: today, in: tx)
+                reading.offered = try OfferedDocument.rows(of: OfferedDocument.all(to: chosen, on: today, in: tx), visit, in: tx)
             }
             return reading
         }
@@ -106,10 +106,10 @@ extension CategoriesPage {
                 ending: ending == 0 ? nil : .wait(visit.tr("documents that end soon: %@", ending)),
                 isOfTown: read.town.isFollowed(by: category.id))
         }
-        townChoices = read.town.waiting(on: today).map { TownChoice($0, read.town, on: today, visit) }
+        townChoices = read.town.waiting(on: today).map { TownChoice($0, on: today, visit) }
         taking = Routes.address("/canteen/schools/{school}/town-categories", read.school.id)
         linkFrom = sent.ifSent(isTaking).field(FollowTown.from, today)
-        offeredDocuments = read.offered.map { $0.row(visit) }
+        offeredDocuments = read.offered
         confirming = Routes.address("/canteen/schools/{school}/offered-documents", read.school.id)
         isSaved = visit.isAsked(.saved)
         lists = read.mayGive && read.categories.contains { $0.kind != .grade } ? ListDoor.categories.address(of: read.school.id) : nil

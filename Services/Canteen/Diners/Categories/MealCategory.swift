@@ -31,22 +31,22 @@ struct MealCategory: Sendable, Equatable {
         ([day] + rates.map(\.from).filter { $0 > day }).contains { terms(on: $0).grades.contains(grade) }
     }
 
-    /// Gives it some parts of other terms from a day on; the other parts, the daily sums and all earlier days stay.
-    ///
-    /// A part that already is so both today and on that day is not changed on any day.
-    mutating func change(_ parts: [MealTerms.Part], to new: MealTerms, from day: Day, today: Day) {
+    /// Gives it some parts of other terms from a day on, each until that part's next change. The daily sums and all earlier days stay.
+    mutating func change(_ parts: [MealTerms.Part], to new: MealTerms, from day: Day) {
         let former: MealTerms = terms(on: day)
-        let changed: [MealTerms.Part] = parts.filter { part in
-            [former, terms(on: today)].contains { $0.text(of: part) != new.text(of: part) }
-        }
-        let isChangedOnDay: Bool = former.taking(changed, from: new) != former
-        if let rate = rates.rate(on: day), rate.from < day, isChangedOnDay {
+        var changing: [MealTerms.Part] = parts.filter { former.text(of: $0) != new.text(of: $0) }
+        guard !changing.isEmpty else { return }
+        if let rate = rates.rate(on: day), rate.from < day {
             rates = (rates + [MealRate(from: day, amount: rate.amount, terms: former)]).sorted { $0.from < $1.from }
         }
-        for place in rates.indices where rates[place].from >= day { rates[place].terms = rates[place].terms?.taking(changed, from: new) }
+        for place in rates.indices where rates[place].from >= day {
+            let own: MealTerms = rates[place].terms ?? standing
+            changing.removeAll { own.text(of: $0) != former.text(of: $0) }
+            rates[place].terms = own.taking(changing, from: new)
+        }
         // A change that is moved to an earlier day, or taken back, leaves no rate that repeats the one before it.
         let repeated: [Day] = zip(rates, rates.dropFirst()).filter { $0.amount == $1.amount && $0.terms == $1.terms }.map(\.1.from)
-        if isChangedOnDay { rates.removeAll { $0.from >= day && repeated.contains($0.from) } }
+        rates.removeAll { $0.from >= day && repeated.contains($0.from) }
     }
 
     /// Returns the events of some categories, each of which says whether the school's municipality has worded its title (CT-1).
@@ -83,16 +83,16 @@ struct MealCategory: Sendable, Equatable {
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(\("categories of \(school.text)"), 0))")
     }
 
+    /// What `read` needs of `meal_category c`.
+    static let columns: SQL = """
+        c.id, c.school_id, c.version, c.title, c.kind, c.grade_from, c.grade_to, c.meals, c.budget, c.valid_until, c.ended,
+        (select coalesce(jsonb_agg(
+            jsonb_build_object('from', r.from_on, 'amount', r.amount_kopecks, 'terms', r.terms) order by r.from_on), '[]')
+            from meal_rate r where r.category_id = c.id) as rates
+        """
+
     private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [MealCategory] {
-        try transaction.records(
-            """
-            select c.id, c.school_id, c.version, c.title, c.kind, c.grade_from, c.grade_to, c.meals, c.budget, c.valid_until, c.ended,
-                (select coalesce(jsonb_agg(
-                    jsonb_build_object('from', r.from_on, 'amount', r.amount_kopecks, 'terms', r.terms) order by r.from_on), '[]')
-                    from meal_rate r where r.category_id = c.id) as rates
-            from meal_category c where \(condition)
-            """
-        ) { try read($0) }
+        try transaction.records("select \(columns) from meal_category c where \(condition)") { try read($0) }
     }
 
     /// Reads a row of `meal_category` with its `rates` as JSON.

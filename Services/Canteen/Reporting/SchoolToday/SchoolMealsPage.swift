@@ -19,6 +19,11 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
         let counts: [Count]
     }
 
+    struct Offered: Encodable, Sendable, Equatable {
+        let count: Int
+        let address: String
+    }
+
     let address: String
     let isDayOff: Bool
     let meals: [Count]
@@ -31,6 +36,8 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
     let classes: [ClassRow]
     /// Sentences on who stays at home and why, and on pupils whom an order has moved during the day.
     let notes: [String]
+    /// The documents that moved pupils have brought, and that wait to be confirmed; nil for none.
+    let offered: Offered?
 
     /// More classes without a request than this are counted, not named.
     private static let maximumNamed = 4
@@ -38,11 +45,16 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
         let day = visit.today
-        let (records, places) = try await database.read { tx in
-            guard try Directory.school(school, in: tx)?.has(module: "canteen") != false else { throw Problem.notFound }
+        let (records, places, offers) = try await database.read { tx in
+            let record: SchoolRecord? = try Directory.school(school, in: tx)
+            guard record?.has(module: "canteen") != false else { throw Problem.notFound }
+            var offers: Int = 0
+            if let record { offers = try OfferedDocument.all(to: record, on: day, in: tx).count }
             let roll: MealRoll = try MealRoll(ofSchool: school, on: day, in: tx)
-            return (roll.classes, try Places(of: roll, in: tx))
+            return (roll.classes, try Places(of: roll, in: tx), offers)
         }
+        let categories: String = Routes.address("/canteen/schools/{school}/categories", school, fragment: "offered")
+        offered = offers == 0 ? nil : Offered(count: offers, address: categories)
         let kinds = places.meals
         func counts(_ some: [Place]) -> [Count] {
             kinds.map { kind in

@@ -28,6 +28,7 @@ import Testing
     private let lyceum: UUID = .v7()
     private var move: Day { canteen.today - 3 }
     private var page: String { "/canteen/schools/\(lyceum.text)/categories" }
+    private var line: String { "/canteen/schools/\(lyceum.text)/today/line" }
     private var confirming: String { "/canteen/schools/\(lyceum.text)/offered-documents" }
 
     private func school(_ id: UUID, _ name: String, first: Day? = nil, last: Day? = nil, version: Int64 = 2) -> Told<SchoolChanged> {
@@ -89,6 +90,8 @@ import Testing
             let scene: Scene = try await scene(counter)
             let form: [String: String] = ["document": scene.document.text]
             try await expect(scene.head.get(page).body.contains("118-С"))
+            let waiting: String = try await scene.head.get(line).body
+            expect(waiting.contains("data-decision") && waiting.contains("из прежних школ: 1") && waiting.contains("/categories#offered"))
             try await expect(!scene.accountant.get(page).body.contains("118-С"))
             for stranger in [scene.accountant, scene.formerHead] { try await expect(stranger.post(confirming, form).status.code >= 400) }
             try await expectEqual(documents(), [])
@@ -98,6 +101,7 @@ import Testing
             let given: [MealEntitlement] = try await documents()
             expectEqual(given.map { "\($0.documentNumber) \($0.validFrom) \($0.lastDay)" }, ["118-С \(move) \(canteen.today + 40)"])
             try await expect(!scene.head.get(page).body.contains("118-С"))
+            try await expect(!scene.head.get(line).body.contains("data-decision"))
         }
     }
 
@@ -108,6 +112,7 @@ import Testing
             let seen: Browser.Seen = try await scene.head.get(page)
             expectEqual(seen.status, .ok)
             expect(!seen.body.contains("118-С"))
+            try await expect(!scene.head.get(line).body.contains("data-decision"))
             try await expectEqual(scene.head.post(confirming, ["document": scene.document.text]).status, .unprocessableContent)
             try await expectEqual(documents(), [])
         }

@@ -18,13 +18,13 @@ struct OfferedDocumentForm {
             try MealCategory.lock(id, in: tx)
             guard let school: SchoolRecord = try Directory.school(id, in: tx) else { throw Problem.notFound }
             let today: Day = school.zone.day(of: visit.now)
-            let offers: [OfferedDocument] = try OfferedDocument.all(to: school, among: MealCategory.all(of: id, in: tx), on: today, in: tx)
+            let offers: [OfferedDocument] = try OfferedDocument.all(to: school, on: today, in: tx)
             guard let offer = offers.first(where: { $0.document.id == asked }) else {
                 throw FieldErrors(Self.document, visit.tr("This document is not on offer: it is already confirmed, or has ended."))
             }
             // No document of the school overlaps an offer, so none is corrected or ended.
             try MealEntitlement(
-                id: .v7(at: visit.now), categoryID: offer.category.id, schoolID: id, personID: offer.child.id,
+                id: .v7(at: visit.now), categoryID: offer.category.id, schoolID: id, personID: offer.document.personID,
                 documentKind: offer.document.documentKind, documentNumber: offer.document.documentNumber, validFrom: offer.from,
                 validUntil: offer.document.validUntil
             ).save(by: visit.viewer.personID, in: tx, outbox: outbox)
