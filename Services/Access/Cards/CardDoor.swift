@@ -22,19 +22,23 @@ extension ListDoor {
         list.account.add(CardList.namesBesideNumbers(in: list))
         let report = try ImportCards(list, school: context.school, format: format).run(in: tx, outbox: outbox) { context.done.add(1) }
         let refused = Set(report.bad.map(\.line))
-        if list.rows.contains(where: { $0["kind"].isEmpty && !refused.contains($0.line) }) {
+        let used: [Table.Row] = list.rows.filter { !refused.contains($0.line) && !$0["number"].isEmpty }
+        if used.contains(where: { $0["kind"].isEmpty }) {
             list.account.guess(Sentence("Where the kind of a card is not named, it is entered as a service card."))
         }
-        let stored = list.rows.filter { !refused.contains($0.line) }.map { ListOutcome.Stored(table.shown($0)) }
+        let stored = used.map { ListOutcome.Stored(table.shown($0)) }
         let waiting = Sentence(
             "Rows with a person's number that nobody at the school has: %@. Zvonok accepts their cards only when those people are entered.",
             "\(report.waiting)")
+        let skipped: Sentence = Sentence(
+            "Rows without a card: %@. These people get nothing by this list, and keep the cards that they have.", "\(report.withoutCard)")
+        let remarks: [Sentence] = (report.withoutCard > 0 ? [skipped] : []) + (report.waiting > 0 ? [waiting] : [])
         var outcome = ListOutcome(
             [
                 .init("cards given", report.assigned), .init("as before", report.unchanged),
                 .init("wait for their people", report.waiting),
             ], isNews: report.assigned + report.waiting > 0, bad: report.bad.map { .init(line: $0.line, why: $0.why) },
-            remarks: report.waiting > 0 ? [waiting] : [], account: list.account, stored: stored)
+            remarks: remarks, account: list.account, stored: stored)
         if report.waiting > 0 {
             outcome.heading =
                 report.assigned + report.unchanged == 0 ? Sentence("No card is given yet") : Sentence("Some cards are not given yet")

@@ -40,12 +40,15 @@ struct ImportCards {
         var assigned = 0
         var unchanged = 0
         var waiting = 0
+        /// The lines whose cell for the card is empty.
+        var withoutCard: Int = 0
         var bad: [BadLine] = []
     }
 
     let school: UUID
     let lines: [Line]
     private let unreadable: [BadLine]
+    private var withoutCard: Int = 0
 
     init(_ table: NamedRows, school: UUID, format: CardFormat = CardFormat()) {
         var lines: [Line] = []
@@ -53,7 +56,7 @@ struct ImportCards {
         if !table.columns.contains("number") {
             bad.append(BadLine(line: 1, why: Sentence("there is no column «%@»", "number")))
         } else {
-            for row in table.rows {
+            for row in table.rows where !row["number"].isEmpty {
                 do throws(Refused) {
                     lines.append(try Self.read(row, format))
                 } catch {
@@ -62,6 +65,7 @@ struct ImportCards {
             }
         }
         self.init(lines: lines, unreadable: bad, school: school)
+        if table.columns.contains("number") { withoutCard = table.rows.count { $0["number"].isEmpty } }
     }
 
     private struct Refused: Error {
@@ -100,7 +104,7 @@ struct ImportCards {
 
     /// - Parameter counted: told after each line.
     func run(in transaction: borrowing Transaction, outbox: Outbox, counted: () -> Void = {}) throws -> Report {
-        var report = Report(bad: unreadable)
+        var report = Report(withoutCard: withoutCard, bad: unreadable)
         let holders = try CardHolders(of: lines.map(\.whose), at: school, in: transaction)
         for line in lines {
             defer { counted() }

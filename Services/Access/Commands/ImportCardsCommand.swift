@@ -37,6 +37,7 @@ struct ImportCardsCommand: AsyncParsableCommand {
             return report
         }
         print("\(report.assigned) given, \(report.unchanged) as before, \(report.waiting) wait for their people, \(report.bad.count) bad")
+        if report.withoutCard > 0 { print("\(report.withoutCard) lines have no card, and are skipped") }
         for line in table.account.lines + CardList.namesBesideNumbers(in: table).lines { print(line) }
         try RefusedLines.report(report.bad.map { "line \($0.line): \($0.reason)" })
     }

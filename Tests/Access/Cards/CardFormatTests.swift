@@ -160,12 +160,15 @@ import Testing
     @Test("IN-1: a former operator's file that another import hands on gives its cards") func carried() async throws {
         try await school.story { [self] client in
             let keeper: Browser = try await school.browser(client, school.gateGuard)
-            let list: Data = Data("ФИО;Номер карты;Льгота;Остаток\n\(SchoolWithLibrary.names[1]);0012345678901;ОВЗ;350,00\n".utf8)
+            let rows: String = "\(SchoolWithLibrary.names[1]);0012345678901;ОВЗ;350,00\n\(SchoolWithLibrary.names[0]);;;10,00\n"
+            let list: Data = Data("ФИО;Номер карты;Льгота;Остаток\n\(rows)".utf8)
             let sent: Browser.Seen = try await keeper.post("\(place)/card-lists", ["carried": "\(list.base64EncodedString()) все дети.csv"])
             let preview: String = try #require(sent.location)
             try await expectEqual(keeper.post(preview).status, .seeOther)
             try await expectEqual(numbers(of: school.pupils[1]), ["02DFDC1C35"])
-            try await expect(!keeper.get(preview).body.contains("name=\"carried\""), "the guard may use no other import")
+            let result: String = try await keeper.get(preview).body
+            expect(result.contains("Строк без карты: 1.") && !result.contains("частично"))
+            expect(!result.contains("name=\"carried\""), "the guard may use no other import")
         }
     }
 

@@ -37,23 +37,33 @@ import Testing
         return address
     }
 
-    @Test("IN-1: the loaded file goes on to the imports that its uploader may use, and nobody else gets it") func carried() async throws {
+    private func carried(by page: String) throws -> [String: String] {
+        ["carried": String(try #require(page.firstMatch(of: /name="carried" value="([^"]*)"/)?.output.1))]
+    }
+
+    @Test("IN-1: a file goes on to the next import only, for its uploader only, and ends at the balances") func chain() async throws {
         try await Counter.story(canteen) { counter in
             let head: Browser = try await director(counter)
             try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
-            let list: String = "ФИО;Класс;Номер карты;Льгота;Остаток\nКим Мария;3Б;0001234567;Малоимущие;350,00\n"
-            let result: String = try await load(list, by: head)
-            let page: String = try await head.get(result).body
-            expect(page.contains("Льготы из этого файла"))
-            for label in ["Карты из этого файла", "Остатки из этого файла"] { expect(!page.contains(label), "\(label)") }
-            try await expect(!director(counter).get(result).body.contains("name=\"carried\""))
+            let list: Data = Data("ФИО;Класс;Номер карты;Льгота;Остаток\nКим Мария;3Б;0001234567;Малоимущие;350,00\n".utf8)
+            let sent: Browser.Seen = try await head.post(root + "/category-lists", [:], file: "file", named: "все дети.csv", list)
+            let meals: String = try #require(sent.location)
+            try await expect(head.get(meals).body.contains("после этого списка: остатки на счетах."))
+            try await expectEqual(head.post(meals).status, .seeOther)
+            let page: String = try await head.get(meals).body
+            expect(page.contains("Остатки из этого файла"))
+            for words in ["Карты из этого файла", "Льготы из этого файла", "Передайте"] { expect(!page.contains(words), "\(words)") }
+            try await expect(!director(counter).get(meals).body.contains("name=\"carried\""))
 
-            let value: Substring = try #require(page.firstMatch(of: /name="carried" value="([^"]*)"/)?.output.1)
-            let sent: Browser.Seen = try await head.post(root + "/category-lists", ["carried": String(value)])
-            let preview: String = try #require(sent.location)
-            try await expect(head.get(preview).body.contains("все дети.csv"))
-            try await expectEqual(head.post(preview).status, .seeOther)
-            try await expectEqual(canteen.database.rows("select person_id from meal_entitlement", as: UUID.self), [canteen.masha])
+            let handed: Browser.Seen = try await head.post(root + "/balance-lists", carried(by: page))
+            let balances: String = try #require(handed.location)
+            try await expect(head.get(balances).body.contains("все дети.csv"))
+            try await expectEqual(head.post(balances).status, .seeOther)
+            try await expect(!head.get(balances).body.contains("Что ещё есть в этом файле"))
+
+            let again: Browser.Seen = try await head.post(root + "/category-lists", carried(by: page))
+            let unchanged: String = try #require(again.location)
+            try await expect(head.get(unchanged).body.contains("Остатки из этого файла"), "a step with nothing new leads on")
         }
     }
 

@@ -64,7 +64,8 @@ import Testing
         try await story { browser, root, _ in
             let list: String = "ФИО;Дата рождения;Класс;Номер карты;Льгота;Остаток\nЛосев Илья Ильич;14.05.2013;7Б;0001234567;ОВЗ;350,00\n"
             let address: String = try await Self.upload(list, browser, root)
-            try await expect(!browser.get(address).body.contains("name=\"carried\""))
+            let preview: String = try await browser.get(address).body
+            expect(!preview.contains("name=\"carried\"") && preview.contains("после этого списка: номера карт"))
             try await expectEqual(browser.post(address).location, address)
             let page: String = try await browser.get(address).body
             let targets: [String] = page.matches(of: /action="[^"]*\/(\w+-lists)"/).map { String($0.output.1) }
