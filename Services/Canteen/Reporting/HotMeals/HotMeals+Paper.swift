@@ -37,7 +37,10 @@ extension HotMeals {
     func warnings(_ visit: Visit) -> [String] {
         let lacking: String = schools.filter { $0.counts == nil }.map(\.name).joined(separator: ", ")
         var warnings: [String] = []
-        if schools.isEmpty { warnings.append(visit.tr("The municipality has no schools in this month.")) }
+        if schools.isEmpty {
+            warnings.append(
+                visit.tr("Coverage counts the municipality's schools of the month's last day, or of today, and there are none."))
+        }
         if !lacking.isEmpty {
             warnings.append(
                 organisation.isMunicipality
