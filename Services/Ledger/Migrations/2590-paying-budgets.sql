@@ -2,11 +2,14 @@
 alter table budget_part
     add column paying_budget text not null default 'municipal'
         constraint budget_part_budget_known check (paying_budget in ('federal', 'regional', 'municipal')),
-    add column rated_budget text;
-alter table budget_part alter column paying_budget drop default;
+    add column rated_budget text,
+    add column percentages integer[] not null default '{}';
+alter table budget_part alter column paying_budget drop default, alter column percentages drop default;
 comment on column budget_part.paying_budget is 'The one budget that pays the caterer this part, or gets it back.';
 comment on column budget_part.rated_budget is
     'The budget that the category named when the part got another one from its closed month. That difference is not recounted.';
+comment on column budget_part.percentages is
+    'The hundredths of a percent by which reports divide the part among the federal, regional and municipal budgets; empty for none.';
 
 alter table budget_part disable trigger budget_part_never_changed;
 with reported as materialized (
@@ -26,8 +29,8 @@ where r.school_id = p.school_id and r.month = p.month and r.category_id = p.cate
     and (r.budget <> 'municipal' or r.rated <> r.budget);
 alter table budget_part enable trigger budget_part_never_changed;
 
--- A correction may take a meal from one budget and give it to another.
-alter table budget_part drop constraint budget_part_pkey, add primary key (movement_id, meal, category_id, paying_budget);
+-- A correction may take a meal from one budget and give it to another, or give it other percentages.
+alter table budget_part drop constraint budget_part_pkey, add primary key (movement_id, meal, category_id, paying_budget, percentages);
 
 alter table closed_month add column budgets jsonb;
 comment on column closed_month.budgets is

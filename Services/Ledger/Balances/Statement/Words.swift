@@ -78,7 +78,7 @@ extension Visit {
         case .granted, .raised: tr("a benefit applies, and the budget pays more")
         case .withdrawn: tr("no benefit applied, and the budget does not pay")
         case .lowered: tr("the budget pays less by the benefit")
-        case .reassigned: tr("another benefit or another budget pays")
+        case .reassigned: tr("another benefit or budget pays, or the budgets' shares differ")
         }
     }
 

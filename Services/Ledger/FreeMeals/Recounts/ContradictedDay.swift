@@ -18,7 +18,7 @@ enum ContradictionCause: Hashable, Sendable {
     case order
     /// A period at home was entered or changed after the meal, or the meal was charged with the class's on a day at home.
     case home(HomePeriod)
-    /// A document or a rate makes a category owe another sum than it has paid, or owe it from another budget.
+    /// A document or a rate makes a category owe another sum than it has paid, or owe it from another budget or in other shares.
     case benefit(RecountCause, category: UUID)
 
     /// The text under which a decision about it is stored.

@@ -66,7 +66,8 @@ struct ContradictionGroupView: Encodable, Sendable {
         let offered: [MealChoice] = group.choices
         id = group.id
         title = Self.title(of: group, accounts: accounts, titles: titles, visit)
-        rateChanges = Self.rateChanges(of: group, rates: rates, visit) + Self.budgetChanges(of: group, visit)
+        rateChanges =
+            Self.rateChanges(of: group, rates: rates, visit) + Self.budgetChanges(of: group, visit) + Self.shareChanges(of: group, visit)
         let all: [ContradictionGroup.Row] = group.rows
         let decided: [ContradictedDay] = all.filter { ticked?.contains($0.id) ?? true }.flatMap(\.days)
         let holders: String = visit.trn(Set(group.days.map(\.accountID)).count, "%d account", "%d accounts")
@@ -158,6 +159,18 @@ struct ContradictionGroupView: Encodable, Sendable {
                 ? visit.tr("The %@ budget will owe %@ more.", name, visit.money(amount))
                 : visit.tr("The %@ budget will owe %@ less. What it has paid of that becomes its overpayment.", name, visit.money(-amount))
         }
+    }
+
+    private static func shareChanges(of group: ContradictionGroup, _ visit: Visit) -> [String] {
+        guard case .benefit(.reassigned, _) = group.cause else { return [] }
+        let claims: [StandingCharge.Claim] = group.days.flatMap { $0.outcomes.values.joined() }.flatMap(\.claims)
+        return Dictionary(grouping: claims, by: \.percentages).compactMap { percentages, same -> String? in
+            let amount: Money = same.map(\.part).amount
+            guard let shares = percentages.map(visit.words(ofPercentages:)), amount != .zero else { return nil }
+            return amount > .zero
+                ? visit.tr("Reports will divide %@ in these shares: %@.", visit.money(amount), shares)
+                : visit.tr("Reports will stop dividing %@ in these shares: %@.", visit.money(-amount), shares)
+        }.sorted()
     }
 
     private static func summary(of days: [ContradictedDay], _ visit: Visit) -> String {

@@ -37,6 +37,13 @@ struct KnownCategory: Sendable, Equatable {
     }
 }
 
+extension [KnownCategory] {
+    /// Returns the percentages that the rates of a day state, by category.
+    func percentages(on day: Day) -> [UUID: BudgetPercentages] {
+        reduce(into: [:]) { $0[$1.id] = $1.rates.rate(on: day)?.terms?.percentages }
+    }
+}
+
 /// Which categories some children had at a school on past days, by the facts as known now (SM-3).
 ///
 /// It is the rule of Canteen's view `entitled`, read from Ledger's copies.
@@ -136,6 +143,8 @@ struct Entitlements: Sendable {
         guard let index = categories.firstIndex(where: { $0.id == category }) else { return }
         categories[index].rates.setAmount(amount, from: first)
     }
+
+    func percentages(on day: Day) -> [UUID: BudgetPercentages] { categories.percentages(on: day) }
 
     func categories(of child: UUID, on day: Day) -> [BudgetDay.Category] {
         categories(of: child, on: day, inGrade: grade(of: child, on: day))

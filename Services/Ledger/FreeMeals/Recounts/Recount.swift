@@ -32,7 +32,7 @@ struct Recount: Sendable, Equatable {
 
         /// All that the accountant agrees to.
         var fingerprint: String {
-            let parts: [String] = claims.map { "\($0.part.key) \($0.budget.rawValue) \($0.part.amount.kopecks)" }
+            let parts: [String] = claims.map { "\($0.key) \($0.part.amount.kopecks)" }
             return "\(id.text) \(family.kopecks) \(parts.joined(separator: " "))"
         }
     }
@@ -128,9 +128,11 @@ struct Recount: Sendable, Equatable {
         }
     }
 
-    /// Compares one child's day. While each category has paid what it owes from the right budget, it does not matter in which sale.
+    /// Compares one child's day. While each category has paid what it owes on the right terms, it does not matter in which sale.
+    ///
+    /// - Parameter percentages: those of the day, by category.
     static func differences(
-        in charges: [StandingCharge], _ categories: [BudgetDay.Category], grade: Int?
+        in charges: [StandingCharge], _ categories: [BudgetDay.Category], percentages: [UUID: BudgetPercentages], grade: Int?
     ) -> [Difference] {
         let owed = BudgetDay(sales: charges.map(\.sale), categories: categories)
         let paid: [UUID: Money] = Dictionary(
@@ -138,7 +140,9 @@ struct Recount: Sendable, Equatable {
         let isDescribed: Bool = charges.allSatisfy { $0.parts.isEmpty || !$0.sale.portions.isEmpty }
         let isPaid: Bool = owed.totals == paid
         func named(_ part: BudgetPart) -> MealBudget? { categories.first { $0.id == part.categoryID }?.budget }
-        let isMisplaced: Bool = charges.contains { $0.claims.contains { $0.budget(under: named($0.part)) != $0.budget } }
+        let isMisplaced: Bool = charges.flatMap(\.claims).contains {
+            $0.budget(under: named($0.part)) != $0.budget || $0.percentages != percentages[$0.part.categoryID]
+        }
         guard isPaid ? isMisplaced : isDescribed else { return [] }
         let before: Money = paid.values.total
         let after: Money = owed.totals.values.total
@@ -148,17 +152,12 @@ struct Recount: Sendable, Equatable {
         return charges.compactMap { charge in
             let due: [StandingCharge.Claim] = (isPaid ? charge.parts : owed.parts[charge.sale.id] ?? []).map { part in
                 let standing: StandingCharge.Claim? = charge.claims.first { $0.part.key == part.key }
-                return StandingCharge.Claim(part: part, budget: standing?.budget(under: named(part)) ?? named(part) ?? .municipal)
+                let budget: MealBudget = standing?.budget(under: named(part)) ?? named(part) ?? .municipal
+                return StandingCharge.Claim(part: part, budget: budget, percentages: percentages[part.categoryID])
             }
-            let all: [StandingCharge.Claim] = due + charge.claims.map { StandingCharge.Claim(part: $0.part.negated, budget: $0.budget) }
-            let claims: [StandingCharge.Claim] = Dictionary(grouping: all) { "\($0.part.key) \($0.budget.rawValue)" }
-                .sorted { $0.key < $1.key }
-                .map { _, same in
-                    let part: BudgetPart = same[0].part
-                    let sum: BudgetPart = BudgetPart(categoryID: part.categoryID, meal: part.meal, amount: same.map(\.part).amount)
-                    return StandingCharge.Claim(part: sum, budget: same[0].budget)
-                }
-                .filter { $0.part.amount != .zero }
+            let all: [StandingCharge.Claim] = due + charge.claims.map { $0.with(-$0.part.amount) }
+            let claims: [StandingCharge.Claim] = Dictionary(grouping: all, by: \.key).sorted { $0.key < $1.key }
+                .map { _, same in same[0].with(same.map(\.part).amount) }.filter { $0.part.amount != .zero }
             return claims.isEmpty ? nil : Difference(charge: charge, cause: cause, grade: grade, claims: claims)
         }
     }

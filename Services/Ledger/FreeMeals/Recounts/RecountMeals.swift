@@ -62,7 +62,7 @@ struct RecountMeals: Sendable {
             by: by
         ).post(legs, today: today, in: transaction, at: now)
         try charge.note(
-            difference.claims.map(\.part), budgets: difference.claims.map(\.budget), by: difference.id, school: school,
+            difference.claims.map(\.part), claims: difference.claims, by: difference.id, school: school,
             month: month.first, grade: difference.grade, in: transaction)
         return MealCorrection(
             correctionID: difference.id, chargeID: charge.id, saleID: charge.sale.id, day: charge.day, month: month.first,

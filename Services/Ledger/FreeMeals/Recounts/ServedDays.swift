@@ -70,7 +70,9 @@ struct ServedDays: Sendable {
         let meals: [StandingCharge] = charges.filter { $0.sale.left > .zero && !($0.sale.portions.isEmpty && $0.parts.isEmpty) }
         let grade: Int? = rights.grade(of: first.personID, on: first.day)
         func differences(inGrade grade: Int?) -> [Recount.Difference] {
-            Recount.differences(in: charges, rights.categories(of: first.personID, on: first.day, inGrade: grade), grade: grade)
+            Recount.differences(
+                in: charges, rights.categories(of: first.personID, on: first.day, inGrade: grade),
+                percentages: rights.percentages(on: first.day), grade: grade)
         }
         func listed(_ cause: ContradictionCause, _ grade: Int?, _ outcomes: [MealChoice: [Recount.Difference]]) -> ContradictedDay {
             ContradictedDay(

@@ -26,6 +26,7 @@ enum WhenRightsChange {
         let today: Day = try today(at: school, now, in: transaction)
         let changed: Day? = (Recount.firstDay(today: today)...today).first { day in
             before.flatMap { $0.offers(on: day) } != after.flatMap { $0.offers(on: day) }
+                || before.percentages(on: day) != after.percentages(on: day)
         }
         if let changed { try note(.school(changed...today), at: school, today: today, in: transaction) }
     }

@@ -48,13 +48,13 @@ extension BudgetReport {
                     .total))
         }
         let columns: [TableColumn] = [
-            .init(visit.tr("Category")), .init(visit.tr("Budget")), .init(visit.tr("Grades"), .mark),
+            .init(visit.tr("Category")), .init(visit.tr("Paying budget")), .init(visit.tr("Grades"), .mark),
             .init(visit.tr("Children fed"), .figure),
             .init(visit.tr("Mean cost of a day, ₽"), .figure), .init(visit.tr("Child-days"), .figure), .init(visit.tr("Sum, ₽"), .figure),
         ]
         var blocks: [Paper.Block] = closed == nil ? [.notice(visit.tr("The month is not closed: its figures may still change."))] : []
         blocks.append(.table(DataTable(name: visit.tr("Report"), columns: columns, rows: body)))
-        blocks += shares.budgets.map { .fact(visit.tr("From the %@ budget, ₽", visit.words(ofBudget: $0)), .money(shares[$0])) }
+        blocks += shares.budgets.map { .fact(visit.title(ofShare: $0, in: shares), .money(shares[$0])) }
         if let division = visit.note(on: shares) { blocks.append(.notice(division)) }
         let signers = wording.signers
         let author = signers.telephone.isEmpty ? signers.author : visit.tr("%@, tel. %@", signers.author, signers.telephone)
@@ -87,7 +87,20 @@ extension Visit {
 
     /// Returns the sentence under sums by budget that percentages have divided; nil if they have not.
     func note(on shares: BudgetShares) -> String? {
-        shares.isDivided ? tr("The sums by budget follow the percentages of the rates. Acts and debts keep the paying budget.") : nil
+        guard shares.isDivided else { return nil }
+        let stated: String = shares.percentages.map(words(ofPercentages:)).sorted().joined(separator: "; ")
+        return tr("The shares follow the percentages of the rates: %@. Rows, acts and debts name the paying budget.", stated)
+    }
+
+    /// Returns the label of a sum by budget, which is a share if percentages have divided any sum.
+    func title(ofShare budget: MealBudget, in shares: BudgetShares) -> String {
+        shares.isDivided ? tr("Share: %@ budget, ₽", words(ofBudget: budget)) : tr("From the %@ budget, ₽", words(ofBudget: budget))
+    }
+
+    /// Returns «федеральный 71,50 %, региональный 28,50 %».
+    func words(ofPercentages percentages: BudgetPercentages) -> String {
+        zip(MealBudget.allCases, percentages.all).filter { $1 > 0 }
+            .map { "\(words(ofBudget: $0)) \(plain(Money(kopecks: Int64($1))))\u{A0}%" }.joined(separator: ", ")
     }
 
     func words(ofBudget budget: MealBudget) -> String {

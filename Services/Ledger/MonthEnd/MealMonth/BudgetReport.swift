@@ -13,7 +13,7 @@ struct BudgetReport: Sendable, Equatable {
         var text: String { rawValue.replacing("-", with: "–") }
     }
 
-    /// What a category paid from one budget for one child and day in this month.
+    /// What a category paid from one budget for one child and day in this month, under the same percentages.
     struct Entry: Sendable, Equatable {
         let account: UUID
         let category: UUID
@@ -93,7 +93,7 @@ extension BudgetReport {
         wording = try closed?.wording ?? MonthWording(of: school, in: transaction)
         entries = try transaction.records(
             """
-            select * from \(Self.entries(of: "\(school)", in: month)) entry order by day, account_id, category_id, budget
+            select * from \(Self.entries(of: "\(school)", in: month)) entry order by day, account_id, category_id, budget, amount
             """
         ) { row in
             try Entry(
@@ -108,23 +108,24 @@ extension BudgetReport {
 
     /// Returns a subquery of a school's entries, with the columns `account_id, category_id, budget, day, is_primary, amount, child_days`.
     ///
-    /// Its column `divided_in` is the month whose percentages divide the entry: what is taken back is divided as it was when it was paid.
+    /// The column `percentages` divides the entry. Of a day's entries that differ only in it, the first has the child-day.
     /// A correction that passes a day from one budget to another takes the child-day with it.
     static func entries(of school: SQL, in month: Month) -> SQL {
         """
-        (select p.account_id, p.category_id, p.budget, p.day, p.grade <= 4 as is_primary, p.amount,
-            (coalesce(earlier.amount, 0) + p.amount > 0)::int - (coalesce(earlier.amount, 0) > 0)::int as child_days,
-            coalesce(case when p.amount < 0 then earlier.paid_in end, \(month.first)) as divided_in
+        (select p.account_id, p.category_id, p.budget, p.day, p.grade <= 4 as is_primary, p.amount, p.percentages,
+            case when p.place > 1 then 0
+                else (coalesce(earlier.amount, 0) + p.of_day > 0)::int - (coalesce(earlier.amount, 0) > 0)::int end as child_days
         from (
-            select account_id, category_id, paying_budget as budget, day, max(grade) as grade, sum(amount)::bigint as amount
-            from budget_part where school_id = \(school) and month = \(month.first) group by 1, 2, 3, 4 having sum(amount) <> 0
+            select account_id, category_id, paying_budget as budget, day, percentages, max(grade) as grade, sum(amount)::bigint as amount,
+                sum(sum(amount)) over same_day as of_day, row_number() over same_day as place
+            from budget_part where school_id = \(school) and month = \(month.first) group by 1, 2, 3, 4, 5 having sum(amount) <> 0
+            window same_day as (partition by account_id, category_id, paying_budget, day)
         ) p
         left join lateral (
             select * from (
                 select case when count(distinct e.paying_budget) filter (where e.month = \(month.first)) > 1
                         then sum(e.amount) filter (where e.month < \(month.first) and e.paying_budget = p.budget)
-                        else sum(e.amount) filter (where e.month < \(month.first)) end as amount,
-                    max(e.month) filter (where e.month < \(month.first) and e.amount > 0) as paid_in
+                        else sum(e.amount) filter (where e.month < \(month.first)) end as amount
                 from budget_part e where e.account_id = p.account_id and e.day = p.day and e.category_id = p.category_id offset 0
             ) corrected where p.day < \(month.first) offset 0
         ) earlier on true)

@@ -76,7 +76,7 @@ extension BudgetReportPage {
             title: visit.tr("Total with corrections"), note: nil, children: nil, childDays: all.childDays, meanText: nil,
             amount: all.amount, amountText: visit.plain(all.amount), lines: nil)
         budgets = report.shares.budgets.map {
-            Budget(title: visit.tr("Budget: %@", visit.words(ofBudget: $0)), amountText: visit.money(report.shares[$0]))
+            Budget(title: visit.title(ofShare: $0, in: report.shares), amountText: visit.plain(report.shares[$0]))
         }
         division = visit.note(on: report.shares)
         pdf = Routes.address("/ledger/schools/{school}/meal-report.pdf", id, query: ["month": iso])

@@ -11,8 +11,6 @@ struct MonthWording: Codable, Sendable, Equatable {
         let title: String
         /// The budget of the category's last change. Reports take each part's own budget.
         let budget: MealBudget
-        /// The rates whose percentages divide the month's report; nil for a month that was closed without them.
-        var rates: [MealRate]?
     }
 
     let school: String
@@ -30,11 +28,9 @@ extension MonthWording {
         self.school = try Directory.school(school, in: transaction)?.name ?? ""
         signers = try transaction.signers(of: school)
         isActBySource = true
-        let all: SQL = "select id, title, budget, rates from meal_category where school_id = \(school) order by id"
+        let all: SQL = "select id, title, budget from meal_category where school_id = \(school) order by id"
         categories = try transaction.records(all) { row in
-            try Category(
-                id: row["id"], title: row["title"], budget: MealBudget(stored: row["budget"]),
-                rates: row["rates", as: JSON<[MealRate]>.self].value)
+            try Category(id: row["id"], title: row["title"], budget: MealBudget(stored: row["budget"]))
         }
     }
 }

@@ -258,7 +258,10 @@ extension Transaction {
                 select jsonb_agg(
                     jsonb_build_object('meal', p.meal, 'category', p.category_id, 'amount', p.amount, 'source', p.paying_budget)
                     order by p.meal, p.category_id, p.paying_budget)
-                from budget_part p where p.movement_id = l.movement_id and p.school_id = \(school)
+                from (
+                    select meal, category_id, paying_budget, sum(amount) as amount from budget_part
+                    where movement_id = l.movement_id and school_id = \(school) group by 1, 2, 3 having sum(amount) <> 0
+                ) p
             ) end as claims,
             case when l.kind = 'refund' then (select r.lines from refund_request r where r.id = l.movement_id) end as refunded_lines,
             case when l.kind = 'refund' then (select k.amount from charge k where k.id = l.charge_id) else 0 end as charged

@@ -12,12 +12,20 @@ struct StandingCharge: Sendable, Equatable {
         let paid: Money
     }
 
-    /// A category's part with the budget that pays it.
+    /// A category's part with the budget that pays it, and the percentages that divide it in reports.
     struct Claim: Sendable, Equatable {
         let part: BudgetPart
         let budget: MealBudget
+        let percentages: BudgetPercentages?
         /// Another budget that a recount takes for `budget`: see `budget_part.rated_budget`.
         var rated: MealBudget?
+
+        /// Claims with one key add up.
+        var key: String { "\(part.key) \(budget.rawValue) \(BudgetPercentages.stored(percentages))" }
+
+        func with(_ amount: Money) -> Claim {
+            Claim(part: BudgetPart(categoryID: part.categoryID, meal: part.meal, amount: amount), budget: budget, percentages: percentages)
+        }
 
         /// Returns the budget that is to pay the part when its rate names this one.
         func budget(under named: MealBudget?) -> MealBudget { named == rated ? budget : named ?? budget }
@@ -101,29 +109,30 @@ struct StandingCharge: Sendable, Equatable {
     ///
     /// - Parameters:
     ///   - changes: below zero for what a category gets back.
-    ///   - budgets: of each of the changes; without them each goes to the budget that has paid its meal.
+    ///   - claims: one for each of the changes; without them each keeps the budget and the percentages of its meal.
     ///   - refunded: by how much the charge's price goes down.
     ///   - lines: those that the refund names.
     ///   - grade: of the child on the meal's day; a category that has a part in the meal keeps the one that it has.
     func note(
-        _ changes: [BudgetPart], budgets: [MealBudget] = [], refunded: Money = .zero, lines: [RefundedLine] = [], by movement: UUID,
+        _ changes: [BudgetPart], claims: [Claim] = [], refunded: Money = .zero, lines: [RefundedLine] = [], by movement: UUID,
         school: UUID, month: Day?, grade: Int? = nil, in transaction: borrowing Transaction
     ) throws {
         try transaction.execute(
             """
             with noted as (
-                insert into budget_part
-                    (movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month, paying_budget)
+                insert into budget_part (
+                    movement_id, charge_id, school_id, account_id, category_id, day, meal, grade, amount, month, paying_budget, percentages)
                 select \(movement), \(id), \(school), \(accountID), n.category_id, \(day), n.meal,
                     coalesce(
                         (select p.grade from budget_part p
                             where p.charge_id = \(id) and p.category_id = n.category_id and p.meal = n.meal
                             group by p.grade having sum(p.amount) > 0 limit 1),
                         \(grade)::integer),
-                    n.amount, \(month), n.budget
+                    n.amount, \(month), n.budget, n.percentages::integer[]
                 from unnest(
-                    \(changes.map(\.categoryID)), \(changes.map(\.meal)), \(changes.map(\.amount)), \(budgets.map(\.rawValue))::text[]
-                ) as n (category_id, meal, amount, budget)
+                    \(changes.map(\.categoryID)), \(changes.map(\.meal)), \(changes.map(\.amount)),
+                    \(claims.map(\.budget.rawValue))::text[], \(claims.map { BudgetPercentages.stored($0.percentages) })::text[]
+                ) as n (category_id, meal, amount, budget, percentages)
             )
             update meals_account
             set spent = spent - charge_counted(\(sale.left), \(JSON(sale.portions)), \(JSON(parts)), \(JSON(sale.refunded)))
@@ -135,20 +144,24 @@ struct StandingCharge: Sendable, Equatable {
     private static func claims(of charges: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Claim]] {
         let found: [(UUID, [Claim])] = try transaction.records(
             """
-            select asked.id, p.category_id, p.meal, p.amount, p.budget, p.rated from unnest(\(charges)::uuid[]) asked (id)
+            select asked.id, p.category_id, p.meal, p.amount, p.budget, p.rated, p.percentages from unnest(\(charges)::uuid[]) asked (id)
             cross join lateral (
                 select category_id, meal, sum(amount)::bigint as amount, (array_agg(budget order by amount desc, budget))[1] as budget,
-                    (array_agg(rated order by amount desc, budget))[1] as rated
+                    (array_agg(rated order by amount desc, budget))[1] as rated,
+                    (array_agg(percentages::text order by amount desc, budget))[1] as percentages
                 from (
-                    select category_id, meal, paying_budget as budget, sum(amount) as amount, max(rated_budget) as rated
-                    from budget_part where charge_id = asked.id group by 1, 2, 3
+                    select category_id, meal, paying_budget as budget, percentages, sum(amount) as amount, max(rated_budget) as rated
+                    from budget_part where charge_id = asked.id group by 1, 2, 3, 4
                 ) paid group by category_id, meal having sum(amount) > 0
             ) p order by array_position(\(BudgetDay.meals)::text[], p.meal)
             """
         ) { row in
             let part: BudgetPart = try BudgetPart(categoryID: row["category_id"], meal: row["meal"], amount: row["amount"])
             let rated: MealBudget? = try row["rated", as: String?.self].flatMap(MealBudget.init(rawValue:))
-            return try (row["id", as: UUID.self], [Claim(part: part, budget: MealBudget(stored: row["budget"]), rated: rated)])
+            let claim: Claim = try Claim(
+                part: part, budget: MealBudget(stored: row["budget"]), percentages: BudgetPercentages(stored: row["percentages"]),
+                rated: rated)
+            return try (row["id", as: UUID.self], [claim])
         }
         return Dictionary(found, uniquingKeysWith: +)
     }

@@ -87,11 +87,33 @@ import Testing
         let charge: Charge = try await school.eat(books.masha, on: books.october.first + 5)
         try await books.closeOctober()
         try await hear([rate(from: today - 80, .federal)], version: 2)
-        try await expectEqual(school.preview().contradictions.count, 0)
         try await expectEqual(reported(books.october), [2_667, 2_666, 2_667])
         try await expectEqual(debts(), [8_000, 0, 0])
         try await school.refund(charge)
         try await expectEqual(reported(Month(of: today)), [-2_667, -2_666, -2_667])
+    }
+
+    @Test("SM-7: percentages that are dated back divide a meal only after the recount, which moves no money", arguments: [false, true])
+    func percentagesDatedBack(isClosed: Bool) async throws {
+        try await open(with: rate(from: today - 80, .federal))
+        let day: Day = isClosed ? books.october.first + 5 : today - 1
+        let charge: Charge = try await school.eat(books.masha, on: day)
+        if isClosed { try await books.closeOctober() }
+        try await hear([rate(from: today - 80, .federal, Self.shared)], version: 2)
+        try await expectEqual(reported(Month(of: day)), [8_000, 0, 0])
+        try await expectEqual(school.recount(), 1)
+        try await expectEqual(school.recount(), 0)
+        try await expectEqual(reported(Month(of: today)), [isClosed ? -5_333 : 2_667, 2_666, 2_667])
+        let month: Month = Month(of: today)
+        let report: BudgetReport = try await books.database.read { try BudgetReport(of: books.school, month: month, in: $0) }
+        expectEqual(BudgetReport.Figures(report.entries).childDays, isClosed ? 0 : 1)
+        let lines: [MealLine] = try await books.database.read { try $0.mealLines(of: books.school, in: month) }
+        expectEqual(lines.flatMap(\.claims).count, isClosed ? 0 : 1)
+        try await expectEqual(debts(), [8_000, 0, 0])
+        try await expectEqual(school.paid(by: books.masha), 3_000)
+        try await school.refund(charge)
+        try await expectEqual(reported(month), [isClosed ? -8_000 : 0, 0, 0])
+        try await expect(books.firstDifference() == nil)
     }
 
     @Test("SM-7: shares add up to the kopeck, and none is a kopeck from its exact figure") func division() {
