@@ -16,7 +16,7 @@ struct CategoryForm {
     private static let common: any Inputs = inputs.title.and(
         inputs.gradeFrom, inputs.gradeTo, inputs.meals, inputs.budget, inputs.federal, inputs.regional, inputs.municipal)
     static let making: any Inputs = common.and(inputs.token, inputs.kind, rate.amount, rate.from)
-    static let changing: any Inputs = common.and(inputs.termsFrom, inputs.shownTerms, inputs.until)
+    static let changing: any Inputs = common.and(inputs.termsFrom, inputs.shownTerms, inputs.until, TermsQuestion.confirmed)
     let database: Database
     let outbox: Outbox
 
@@ -57,7 +57,8 @@ struct CategoryForm {
     /// Changes the title and the last day, and the terms from the form's day or else from today.
     ///
     /// A page shows today's terms, which may not be that day's, so only the parts that its user has edited are changed. If he has edited
-    /// none, all hold from that day. A form that lacks the fields of the percentages leaves them alone.
+    /// none, all hold from that day. The page asks first in that case, and when the day is past.
+    /// A form that lacks the fields of the percentages leaves them alone.
     static func editOfTerms(_ visit: Visit) async throws -> Edit {
         let reader: FormReader = try await visit.formReader()
         let (title, first, last, ticked, budget, from, until) = try reader.read(
@@ -65,14 +66,26 @@ struct CategoryForm {
         let grades = try Self.grades(first, last, visit)
         let day: Day = from ?? visit.today
         let isStated: Bool = inputs.percentages.contains { reader.has($0) }
-        let shown: String? = try reader.read(inputs.shownTerms)
+        let (shown, answer) = try reader.read(inputs.shownTerms, TermsQuestion.confirmed)
         return { category in
             let sent: MealTerms = try MealTerms(
                 grades: grades, meals: Self.meals(ticked, of: category.kind, visit).map(\.rawValue), budget: budget,
                 percentages: Self.percentages(in: reader, of: category.kind, visit))
             let edited: [MealTerms.Part] = sent.parts(differingFrom: shown ?? "")
             let parts: [MealTerms.Part] = (edited.isEmpty ? MealTerms.Part.allCases : edited).filter { isStated || $0 != .percentages }
-            category.change(parts, to: sent, from: day, today: visit.today)
+            let before: MealCategory = category
+            category.change(parts, to: sent, from: day)
+            let isChanged: Bool = category.rates != before.rates
+            if isChanged, let until, until < day {
+                throw FieldErrors(inputs.termsFrom, visit.tr("The category ends before this day. Change this day or its last day."))
+            }
+            if shown != nil, !isChanged, !edited.isEmpty, day < visit.today {
+                throw FieldErrors(
+                    inputs.termsFrom, visit.tr("These terms already hold on this day. To undo a later change, enter its first day."))
+            }
+            if shown != nil, day < visit.today || edited.isEmpty {
+                try TermsQuestion.ask(from: before, to: category, answer: answer, visit)
+            }
             (category.title, category.validUntil) = (title, until)
         }
     }
@@ -105,19 +118,32 @@ struct CategoryForm {
     private func update(_ visit: Visit, _ change: @escaping Edit) async throws -> Answer {
         let school = try visit.uuid("school")
         let id = try visit.uuid("category")
-        try await database.transaction { tx in
+        let saved: UUID = try await database.transaction { tx in
             try MealCategory.lock(school, in: tx)
             guard var category = try MealCategory.one(id, of: school, in: tx) else { throw Problem.notFound }
-            guard try !TownOffer(to: school, in: tx).isFollowed(by: id) else {
+            let offer: TownOffer = try TownOffer(to: school, in: tx)
+            guard !offer.isFollowed(by: id) else {
                 throw FieldErrors(FollowTown.town, visit.tr("Not saved: the municipality sets this category and its rates."))
             }
             // A link may be left from a municipality that the school has left.
             try TownLink.remove(of: id, in: tx)
-            let begins: Day? = category.rates.first?.from
+            let before: MealCategory = category
             try change(&category)
-            try save(category, ratesChanged: category.rates.first?.from != begins, visit, in: tx)
+            let next: UUID = SplitCategory.continuation(of: id)
+            let continued: MealCategory? = category.title == before.title ? nil : try MealCategory.one(next, of: school, in: tx)
+            if continued?.title == category.title { return next }
+            if continued == nil, let split = try SplitCategory(renaming: before, to: category, on: visit.today, offer.placements, in: tx) {
+                do {
+                    try split.run(by: visit.viewer.personID, in: tx, outbox)
+                } catch let refused as SaveCategory.Refused {
+                    throw Self.errors(refused, ratesChanged: false, visit)
+                }
+                return next
+            }
+            try save(category, ratesChanged: category.rates.first?.from != before.rates.first?.from, visit, in: tx)
+            return id
         }
-        return .seeOther(Routes.address("/canteen/schools/{school}/categories/{category}", school, id, query: ["saved": "1"]))
+        return .seeOther(Routes.address("/canteen/schools/{school}/categories/{category}", school, saved, query: ["saved": "1"]))
     }
 
     private func save(_ category: MealCategory, ratesChanged: Bool = false, _ visit: Visit, in tx: borrowing Transaction) throws {

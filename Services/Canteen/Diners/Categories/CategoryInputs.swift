@@ -16,8 +16,8 @@ struct CategoryInputs: Inputs {
     let until = Input.day("last-day", .tr("Last day of the category"), hint: .tr("Empty: no end is set.")).within(days: -400...4000)
         .optional
     let termsFrom: Input<Day?> = Input.day(
-        "terms-from", .tr("New grades, meals and budget hold from"),
-        hint: .tr("Earlier days keep their terms. Meals that are charged already go to the accountant's recount.")
+        "terms-from", .tr("New grades, meals, budget and percentages hold from"),
+        hint: .tr("Earlier days and later changes stay. Meals that are charged already go to the accountant's recount.")
     ).within(days: -800...800).optional
     /// `MealTerms.text` of the terms that the page has shown.
     let shownTerms: Input<String?> = Input<String>.line("shown-terms", maximumLength: 200).optional
@@ -111,8 +111,10 @@ extension MealTerms {
     func summary(of kind: MealCategoryKind?, _ visit: Visit) -> String {
         let who: String = grades.count == 1 ? visit.tr("grade %@", gradeFrom) : visit.tr("grades %@–%@", gradeFrom, gradeTo)
         let what: String = mealKinds.map { visit.tr($0.title).lowercased() }.joined(separator: ", ")
-        let shares: String? = percentages.map {
-            visit.tr("shares in reports: %@", $0.all.map { BudgetPercentages.text($0) + "\u{A0}%" }.joined(separator: " / "))
+        let shares: String? = percentages.map { stated in
+            let named: [String] = zip(MealBudget.allCases, stated.all).filter { $1 > 0 }
+                .map { "\($0.phrase.text(for: visit)) \(BudgetPercentages.text($1))\u{A0}%" }
+            return visit.tr("shares in reports: %@", named.joined(separator: ", "))
         }
         return [who, kind?.phrase.text(for: visit) ?? "", what, budget.phrase.text(for: visit), shares ?? ""].filter { !$0.isEmpty }
             .joined(separator: " · ")
@@ -126,6 +128,7 @@ extension MealCategory {
     /// Returns a rate as text, «90 ₽ в день с 1 января», with its terms if the rates differ in them.
     func words(of rate: MealRate, on today: Day, _ visit: Visit) -> String {
         let sum: String = visit.tr("%@ a day from %@", visit.format.money(rate.amount), visit.format.date(rate.from, thisYear: today.year))
+        if let validUntil, validUntil < rate.from { return sum + " · " + visit.tr("does not hold: the category ends earlier") }
         return rates.allSatisfy { $0.terms == rate.terms } ? sum : sum + " · " + terms(on: rate.from).summary(of: nil, visit)
     }
 

@@ -74,6 +74,7 @@ struct CategoryPage: Page {
     let isCategoryOpen: Bool
     let fields: CategoryFields
     let termsFrom: Field
+    let termsQuestion: TermsQuestion?
     let lastDay: Field
     /// The address that deletes the category; nil once the category is in use.
     let deletion: String?
@@ -86,6 +87,9 @@ struct CategoryPage: Page {
     let townChoices: [TownChoice]
     let linking: String
     let linkFrom: Field
+    let linkQuestion: TermsQuestion?
+    /// Whether a link from today under another title would end the category and continue it as a new one.
+    let isSplitByLink: Bool
     let isLinkOpen: Bool
     /// Why a link, or a change of a linked category, was refused.
     let townRefusal: String?
@@ -147,10 +151,12 @@ extension CategoryPage {
         givers = isGiven && !read.mayGive ? visit.tr("The social pedagogue, a deputy head or the director enters who has it.") : nil
         let isLinked: Bool = read.town.isFollowed(by: category.id)
         unlinking = isLinked ? Routes.address("/canteen/schools/{school}/categories/{category}/link/end", school, category.id) : nil
-        townChoices = read.town.choices(for: category).map { TownChoice($0, for: category, read.town, on: today, visit) }
+        townChoices = read.town.choices(for: category).map { TownChoice($0, on: today, visit) }
         linking = Routes.address("/canteen/schools/{school}/categories/{category}/link", school, category.id)
         linkFrom = form(.link).field(FollowTown.from, today)
         isLinkOpen = refused == .link
+        linkQuestion = refused == .link ? TermsQuestion.asked(in: errors, about: id) : nil
+        isSplitByLink = SplitCategory(category, on: today, read.town.placements) != nil
         townRefusal = errors[FollowTown.town]
         rates = category.rates.reversed().map {
             Rate(
@@ -171,6 +177,7 @@ extension CategoryPage {
         let own = refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : form(.category)
         fields = CategoryFields(category, on: today, own)
         termsFrom = own.field(CategoryForm.inputs.termsFrom, today)
+        termsQuestion = refused == .category ? TermsQuestion.asked(in: errors, about: id) : nil
         lastDay = own.field(CategoryForm.inputs.until, category.validUntil)
         deletion =
             read.isInUse || isLinked ? nil : Routes.address("/canteen/schools/{school}/categories/{category}/deletion", school, category.id)

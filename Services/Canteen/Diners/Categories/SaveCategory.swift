@@ -59,7 +59,7 @@ struct SaveCategory {
     }
 
     /// Gives a new title the rations that the kitchen chose under the old one, unless a subsidy of that title has its own.
-    private static func copyRations(from old: String, to new: String, at school: UUID, in transaction: borrowing Transaction) throws {
+    static func copyRations(from old: String, to new: String, at school: UUID, in transaction: borrowing Transaction) throws {
         let named: SQL = "school_id = \(school) and title = \(new)"
         let hasOwn: Bool? = try transaction.first(
             """

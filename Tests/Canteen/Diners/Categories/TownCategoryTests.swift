@@ -70,6 +70,13 @@ import Testing
         return (address, String(address.suffix(36)))
     }
 
+    /// Sends a form that must come back with a question, and confirms it.
+    private func confirm(_ address: String, _ form: [String: String], by user: Browser) async throws {
+        let asked: Browser.Seen = try await user.post(address, form)
+        let answer: String = try #require(asked.body.components(separatedBy: #"name="confirmed-terms" value=""#).dropFirst().first)
+        try await expectEqual(user.post(address, form.merging(["confirmed-terms": String(answer.prefix(36))]) { $1 }).status, .seeOther)
+    }
+
     private func categories(_ school: UUID) async throws -> [MealCategory] {
         try await canteen.database.read { try MealCategory.all(of: school, in: $0) }
     }
@@ -132,7 +139,8 @@ import Testing
             PagesTests.isWhole(page)
             #expect(page.body.contains(made.id))
             let link: [String: String] = ["town-category": made.id, "link-from": (today - 100).iso]
-            for _ in 1...2 { try await expectEqual(accountant.post(own.address + "/link", link).status, .seeOther) }
+            try await confirm(own.address + "/link", link, by: accountant)
+            try await expectEqual(accountant.post(own.address + "/link", link).status, .seeOther)
             let standing: String = try await officer.get(made.address).body
             expect(standing.contains("с документами детей: Школа") && standing.contains("как новую категорию: Лицей."))
             try await expectEqual(categories(canteen.school).map(\.id), [own.id])
@@ -194,8 +202,55 @@ import Testing
             let edit: [String: String] = ["meal": "breakfast", "terms-from": (today + 6).iso, "shown-terms": shown]
             for _ in 1...2 { try await expectEqual(officer.post(address, sent.merging(edit) { $1 }).status, .seeOther) }
             try await expectEqual(covers(on: [today, today + 5, today + 6]), ["lunch municipal", "lunch federal", "breakfast federal"])
-            _ = try await officer.post(address, sent.merging(["terms-from": (today + 5).iso, "shown-terms": shown]) { $1 })
+            try await confirm(address, sent.merging(["terms-from": (today + 5).iso, "shown-terms": shown]) { $1 }, by: officer)
             try await expectEqual(covers(on: [today + 5]), ["lunch municipal"])
+        }
+    }
+
+    @Test("SM-2: a change holds until the next one, asks before it reaches the past, and begins by the last day")
+    func laterChanges() async throws {
+        try await story { _, officer, _ in
+            var sent: [String: String] = form("Обеды", kind: "grade").merging(["grade-to": "11"]) { $1 }
+            let address: String = try await make(sent, by: officer).address
+            let days: [Day] = [today - 3, today - 2, today + 5]
+            sent["shown-terms"] = "1-11 lunch municipal none"
+            _ = try await officer.post(address, sent.merging(["budget": "regional", "terms-from": (today + 5).iso]) { $1 })
+            try await confirm(address, sent.merging(["budget": "federal", "terms-from": (today - 2).iso]) { $1 }, by: officer)
+            try await expectEqual(covers(on: days), ["lunch municipal", "lunch federal", "lunch regional"])
+            sent.merge(["budget": "federal", "shown-terms": "1-11 lunch federal none"]) { $1 }
+            let late: [String: String] = ["meal": "breakfast", "terms-from": (today + 5).iso, "last-day": (today + 4).iso]
+            for edit in [["terms-from": (today - 9).iso], ["terms-from": (today - 9).iso, "confirmed-terms": town.text], late] {
+                try await expectEqual(officer.post(address, sent.merging(edit) { $1 }).status, .unprocessableContent)
+            }
+            try await expectEqual(covers(on: days), ["lunch municipal", "lunch federal", "lunch regional"])
+        }
+    }
+
+    @Test("CT-5: meals in a former municipality keep its title when the category is linked or renamed", arguments: [false, true])
+    func formerTitle(isLinked: Bool) async throws {
+        try await story { counter, officer, accountant in
+            let sent: [String: String] = form("Многодетные").merging(["grade-to": "11"]) { $1 }
+            let renamed: [String: String] = sent.merging(["title": "Семьи", "budget": "federal"]) { $1 }
+            _ = try await make(sent, by: officer)
+            let own: MealCategory = try #require(try await categories(canteen.school).first)
+            try await canteen.give(own, to: canteen.masha, from: today - 5, until: nil)
+            let farList: String = "/canteen/municipalities/\(otherTown.text)/categories"
+            let far: String = try #require(try await counter.reader(farOfficer).post(farList, renamed).location)
+            let stays: [SchoolPlacement] = [
+                SchoolPlacement(municipalityID: town, last: today - 1), SchoolPlacement(municipalityID: otherTown, first: today),
+            ]
+            let moved: SchoolChanged = SchoolChanged(
+                schoolID: canteen.school, version: 3, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                municipalityID: otherTown, placements: stays)
+            try await canteen.database.transaction { try Directory.apply([Told(moved)], in: $0) }
+            let link: [String: String] = ["town-category": String(far.suffix(36))]
+            let early: Browser.Seen = try await accountant.post(own.address + "/link", link.merging(["link-from": (today - 1).iso]) { $1 })
+            expect(early.body.contains("Школа относится к муниципалитету с"))
+            let address: String = isLinked ? own.address + "/link" : own.address
+            for _ in 1...2 { try await expectEqual(accountant.post(address, isLinked ? link : renamed).status, .seeOther) }
+            try await expectEqual(categories(canteen.school).map(\.title), ["Многодетные", "Семьи"])
+            try await expectEqual(categories(canteen.school).map(\.validUntil), [today - 1, nil])
+            try await expectEqual(covers(on: [today - 1, today]), ["lunch municipal", "lunch federal"])
         }
     }
 

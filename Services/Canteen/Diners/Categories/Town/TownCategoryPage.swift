@@ -38,6 +38,7 @@ struct TownCategoryPage: Page {
     let isCategoryOpen: Bool
     let fields: CategoryFields
     let termsFrom: Field
+    let termsQuestion: TermsQuestion?
     let lastDay: Field
     let deletion: String
 }
@@ -75,6 +76,7 @@ extension TownCategoryPage {
             refused == .deletion ? FormRenderer(for: visit, typed: nil, errors: errors) : sent.ifSent(refused == .category)
         fields = CategoryFields(terms, on: read.today, own)
         termsFrom = own.field(CategoryForm.inputs.termsFrom, read.today)
+        termsQuestion = TermsQuestion.asked(in: errors, about: asked)
         lastDay = own.field(CategoryForm.inputs.until, terms.validUntil)
         deletion = Routes.address("/canteen/municipalities/{municipality}/categories/{category}/deletion", municipality, asked)
     }

@@ -63,7 +63,8 @@ struct TownCategoryRoutes {
             again: { try await CategoriesPage(for: $0, school: $0.uuid("school"), database, errors: $1) }
         ) { try await offers.confirm($0) }
         book.form(
-            "/canteen/schools/{school}/categories/{category}/link", .keepMealCategories, about: school, inputs: following,
+            "/canteen/schools/{school}/categories/{category}/link", .keepMealCategories, about: school,
+            inputs: following.and(TermsQuestion.confirmed),
             again: { try await CategoryPage(for: $0, database, refused: .link, errors: $1) }
         ) { try await follow.link($0) }
         book.post("/canteen/schools/{school}/categories/{category}/link/end", .keepMealCategories, about: school) {

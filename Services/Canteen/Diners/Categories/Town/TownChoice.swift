@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Web
 
-/// A municipality's category as a school's pages offer it, with the terms and rates that the school would have if it followed from today.
+/// A municipality's category as a school's pages offer it, with today's terms and all its rates.
 struct TownChoice: Encodable, Sendable, Equatable {
     let id: UUID
     let title: String
@@ -12,10 +12,8 @@ struct TownChoice: Encodable, Sendable, Equatable {
     /// The last day in words; nil if no end is set.
     let end: String?
 
-    /// - Parameter own: the school's category that would be linked; nil for a new one.
-    init(_ town: TownCategory, for own: MealCategory? = nil, _ offer: TownOffer, on today: Day, _ visit: Visit) {
-        let result: MealCategory =
-            own.map { town.applied(to: $0, by: TownLink($0, to: town, from: today), offer.placements) } ?? town.terms
+    init(_ town: TownCategory, on today: Day, _ visit: Visit) {
+        let result: MealCategory = town.terms
         id = town.id
         title = result.title
         summary = result.summary(on: today, visit)
