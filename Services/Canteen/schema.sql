@@ -686,10 +686,8 @@ create table withdrawn_menu (
     school_id uuid not null,
     day date not null,
     version bigint not null,
-    -- The caterer who had published the day and is not admitted on it; null if the kitchen withdrew it.
-    caterer_id uuid,
-    -- That caterer's meals, which are published again if he is admitted again; null if the kitchen withdrew it.
-    meals jsonb
+    -- The caterer who had published the day last and is not admitted on it; null if the kitchen withdrew it.
+    caterer_id uuid
 );
 create index withdrawn_menu_by_day on withdrawn_menu (school_id, day);
 
@@ -1355,6 +1353,19 @@ create table stale_order (
 );
 create index stale_order_of_person on stale_order (person_id);
 create index stale_order_of_school on stale_order (school_id, due_at);
+
+-- ---- Migrations/2520-menus-without-admission.sql ----------------------------------------------------------------------------------------
+
+-- One row is a caterer's menu that was withdrawn with his admission. It returns when he is admitted and the day has no menu.
+create table kept_menu (
+    school_id uuid not null,
+    day date not null,
+    caterer_id uuid not null,
+    -- The version of the withdrawal. Of two admitted caterers, the later one's menu returns.
+    version bigint not null,
+    meals jsonb not null,
+    primary key (school_id, day, caterer_id)
+);
 
 -- ---- Migrations/2530-caterers-day.sql ---------------------------------------------------------------------------------------------------
 

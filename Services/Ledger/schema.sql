@@ -1460,16 +1460,18 @@ create table budget_part (
     paying_budget text not null,
     -- The budget that the category named when the part got another one from its closed month. That difference is not recounted.
     rated_budget text,
+    -- The hundredths of a percent by which reports divide the part among the federal, regional and municipal budgets; empty for none.
+    percentages integer[] not null,
     -- A correction may take a meal from one category and give it to another.
-    -- A correction may take a meal from one budget and give it to another.
-    primary key (movement_id, meal, category_id, paying_budget),
+    -- A correction may take a meal from one budget and give it to another, or give it other percentages.
+    primary key (movement_id, meal, category_id, paying_budget, percentages),
     constraint budget_part_budget_known check (paying_budget in ('federal', 'regional', 'municipal'))
 );
 create index budget_part_of_account on budget_part (account_id, day);
 create index budget_part_of_charge on budget_part (charge_id);
 create index budget_part_of_school on budget_part (school_id, month);
 create trigger budget_part_gets_budget before insert on budget_part
-    for each row when (new.paying_budget is null) execute function fill_paying_budget();
+    for each row when (new.paying_budget is null or new.percentages is null) execute function fill_paying_budget();
 create trigger budget_part_never_changed before delete or update or truncate on budget_part
     for each statement execute function refuse_change();
 
@@ -2300,7 +2302,10 @@ create table supply_contract (
     former_inn text,
     is_cancelled boolean not null default false,
     -- The caterer to whom the contract is linked; null for none. The link counts only while the school has an admission of him.
-    caterer_id uuid
+    caterer_id uuid,
+    -- The last count of what the supplier and other holders of the parents' money claim of each other, before orders. For his overview.
+    claims jsonb,
+    claims_counted_at timestamptz
 );
 create index supply_contract_of_caterer on supply_contract (caterer_id) where caterer_id is not null;
 create index supply_contract_of_school on supply_contract (school_id);
@@ -2903,8 +2908,8 @@ create function decide_charges(ids uuid[], sales uuid[], attempts integer[], per
 
 -- ---- Purchases/Charging/fill_paying_budget.sql ------------------------------------------------------------------------------------------
 
--- A part that names no budget goes to the budget that has paid its meal in the same charge. A first part goes to the budget of its
--- category on the meal's day. While the category is not known that is the municipal one, and the category's arrival brings a recount.
+-- A part that names no budget or no percentages gets those under which its meal stands in the same charge. A first part gets those of
+-- its category on the meal's day. While the category is not known the municipal budget pays, and the category's arrival brings a recount.
 create function fill_paying_budget() returns trigger;
 
 -- ---- Bookkeeping/Books/follow_school.sql ------------------------------------------------------------------------------------------------
