@@ -71,7 +71,9 @@ struct LedgerRoutes {
         addPartners(to: &book)
         PaymentRoutes(database: database, outbox: outbox).add(to: &book)
         CatererBankRoutes(database: database, outbox: outbox).add(to: &book, pages)
-        SupplierRoutes(database: database, outbox: outbox).add(to: &book)
+        SupplierRoutes(database: database, outbox: outbox) { [database] in try await SupplierBalances.store(of: $0, at: $1, database) }
+            .add(to: &book)
+        ReconciliationRoutes(database: database).add(to: &book)
         CatererActRoutes(database: database).add(to: &book)
         HolderRoutes(database: database, outbox: outbox).add(to: &book)
         OpeningForm.add(to: &book, database, outbox)

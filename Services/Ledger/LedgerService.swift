@@ -91,6 +91,7 @@ import Web
             PublishBookedDays(context: context), PublishMealMonths(context: context), ListBookedCharges(context: context),
             TendRegisters(context: context), watchShops(parts), VerifyNightly(context: context, zone: parts.zone),
             WatchStandbys(context: context), DeleteOldLists(context: context), LapseCashOuts(context: context),
+            CountSupplierBalances(context: context),
         ]
         return work + cardWork(parts)
     }

@@ -63,7 +63,7 @@ import Testing
             "Payments": ["BankTransfers", "PaymentOrders", "Holders", "Partners", "CatererBank", "CardPayments", "PayingIn", "AutoTopUps"],
             "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange", "Opening"],
             "Certificates": [],
-            "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "CatererActs", "Settlement"],
+            "MonthEnd": ["MealMonth", "Supplier", "Payouts", "HolderDebts", "Reconciliation", "CatererActs", "Settlement"],
             "Overviews": ["SchoolToday", "LostPayments", "Waiting", "Export", "API", "Closing", "TownMonth"],
             "Commands": [],
         ],

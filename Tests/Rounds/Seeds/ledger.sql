@@ -67,6 +67,10 @@ select put('certificate_account');
 select put('charge', 'state', 'accepted', 'payee_id', own(3)::text, 'amount', '300', 'decided_at', '2026-11-26 12:00+03',
     'business_on', '2026-11-26', 'month', '2026-11-01', 'purchase', 'personal');
 
+-- round CountSupplierBalances fails in supply_contract
+-- served: claims_counted_at is not null from supply_contract where school_id = own()
+select put('supply_contract', 'caterer_id', own(4)::text), put('money_holder', 'kind', 'supplier');
+
 -- round PublishBookedDays fails in booked_day
 -- served: amount = 300 and version = 1 from booked_day where school_id = own()
 select put('charge', 'state', 'accepted', 'payee_id', own(3)::text, 'amount', '300', 'decided_at', '2026-11-26 12:00+03');

@@ -10,7 +10,6 @@ import Web
 ///
 /// Canteen compares its sales with them. What was booked for a closed month meanwhile is noted for a recount.
 /// An open month is also published when the decisions that hold for its days have changed.
-/// The job also renews the other figures that a caterer's overview reads; see ``SupplierBalances``.
 struct PublishMealMonths: ScheduledJob {
     static let name = "meal months"
 
@@ -28,9 +27,8 @@ struct PublishMealMonths: ScheduledJob {
     func round(at now: Date) async throws -> Int {
         let until = Date(timeIntervalSince1970: (now.timeIntervalSince1970 - Self.lag).rounded(.down))
         let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
-        let withOldClaims: Set<UUID> = try await SupplierBalances.dueSchools(at: now, database)
         return try await Round.shareSchools(schools, id: \.school, in: database) { books in
-            let count: Int = try await database.transaction { [outbox] tx in
+            try await database.transaction { [outbox] tx in
                 let (months, since) = try Self.dueMonths(of: books, at: until, in: tx)
                 let today: Day = books.zone.day(of: now)
                 try WhenRightsChange.noteLateLines(at: books.school, since: since, today: today, in: tx)
@@ -38,8 +36,6 @@ struct PublishMealMonths: ScheduledJob {
                 let published: [Month] = try months.filter { try Self.update($0, of: books, until: until, in: tx, outbox) }
                 return try Set((published + Self.publishDecisions(of: books, today: today, in: tx, outbox)).map(\.first)).count
             }
-            if withOldClaims.contains(books.school) { try await SupplierBalances.store(of: books.school, at: now, database) }
-            return count
         }
     }
 

@@ -162,7 +162,6 @@ struct ContractForm {
             }
             try tx.execute("update supply_contract set is_cancelled = true where id = \(contract.id)")
         }
-        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(Routes.address("/ledger/schools/{school}/supplier", school))
     }
 }

@@ -75,7 +75,6 @@ struct PartyForm: Inputs {
             try outbox.publish(change, in: tx)
             return contract?.id
         }
-        try await SupplierBalances.store(of: school, at: visit.now, database)
         return .seeOther(
             Routes.address(
                 "/ledger/schools/{school}/supplier/details", school,

@@ -1,4 +1,5 @@
 import Directory
+import Foundation
 import HTTPTypes
 import Messaging
 import Paper
@@ -6,10 +7,12 @@ import Postgres
 import Service
 import Web
 
-/// The routes of the supplier's acts, payments and reconciliation statement (SM-11, EX-9).
+/// The routes of the supplier's acts, contracts and payments (SM-11, EX-9).
 struct SupplierRoutes {
     let database: Database
     let outbox: Outbox
+    /// Is called with the school and the moment once a change of its contracts has committed.
+    let contractsChanged: @Sendable (UUID, Date) async throws -> Void
 
     func add(to book: inout RouteBook) {
         let database = database
@@ -18,9 +21,6 @@ struct SupplierRoutes {
         book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: ofAct) {
             try await ActPage(ActPaper.of($0, database), $0)
         }
-        book.report("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
-            try await SupplierStatementPage(SupplierStatement.of($0, database), $0)
-        }
         for file in Paper.File.allCases {
             book.file(
                 "/ledger/schools/{school}/act.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
@@ -28,10 +28,6 @@ struct SupplierRoutes {
             ) {
                 try await ActPaper.of($0, database).paper($0).answer(file, $0)
             }
-            book.file(
-                "/ledger/schools/{school}/supplier/statement.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
-                inputs: SupplierStatement.query
-            ) { try await SupplierStatement.of($0, database).paper($0).answer(file, $0) }
         }
         book.page("/ledger/schools/{school}/act/lines", .seeMealMonth, about: school, inputs: ActLines.query) {
             try await ActLinesPage.days(for: $0, database)
@@ -42,6 +38,11 @@ struct SupplierRoutes {
         }
         addSupplierPayments(to: &book)
         addContracts(to: &book)
+    }
+
+    private func afterChange(_ visit: Visit, _ answer: Answer) async throws -> Answer {
+        try await contractsChanged(visit.uuid("school"), visit.now)
+        return answer
     }
 
     private func addContracts(to book: inout RouteBook) {
@@ -55,9 +56,9 @@ struct SupplierRoutes {
         book.form(
             contracts, .closeMealMonth, about: school, inputs: PartyForm.inputs,
             again: { try await PartyPage(for: $0, database, isNew: true, errors: $1) }
-        ) { [outbox] in try await PartyForm.save($0, database, outbox, isNew: true) }
-        book.post("\(contracts)/cancellation", .closeMealMonth, about: school, inputs: MealContract.input) {
-            try await ContractForm.cancel($0, database)
+        ) { [self] in try await afterChange($0, PartyForm.save($0, database, outbox, isNew: true)) }
+        book.post("\(contracts)/cancellation", .closeMealMonth, about: school, inputs: MealContract.input) { [self] in
+            try await afterChange($0, ContractForm.cancel($0, database))
         }
         book.askAgain(before: .post, contracts)
         let disagreements: String = "/ledger/schools/{school}/supplier/disagreements"
@@ -83,7 +84,7 @@ struct SupplierRoutes {
         book.form(
             "/ledger/schools/{school}/supplier/details", .closeMealMonth, about: school, inputs: PartyForm.inputs,
             again: { try await PartyPage(for: $0, database, errors: $1) }
-        ) { [outbox] in try await PartyForm.save($0, database, outbox) }
+        ) { [self] in try await afterChange($0, PartyForm.save($0, database, outbox)) }
         book.form(
             "/ledger/schools/{school}/supplier/payments", .closeMealMonth, about: school, inputs: PaymentForm.fields,
             again: { try await SupplierPage(for: $0, database, errors: $1) }
