@@ -58,7 +58,9 @@ struct APIKey: Sendable {
     }
 
     /// Returns the scopes that the keys of a school, or of a municipality, can have.
-    static func scopes(at place: SchoolRecord) -> [APIScope] { APIScope.allCases.filter { ($0 == .town) == place.isMunicipality } }
+    static func scopes(at place: SchoolRecord) -> [APIScope] {
+        APIScope.allCases.filter { ($0 == .town) == place.isMunicipality && ($0 != .journal || place.keepsMarks) }
+    }
 
     /// Returns a typed number as it is stored; nil if it cannot be one.
     static func number(typed: String) -> String? { InvitationCode.signs(of: typed, count: 12).map(SetupCode.spaced) }

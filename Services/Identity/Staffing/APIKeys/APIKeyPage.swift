@@ -74,9 +74,9 @@ struct APIKeyPage: Page {
     private static func accountants(of school: UUID, in tx: borrowing Transaction) throws -> [String] {
         try tx.records(
             """
-            select surname, given_name, patronymic from person
+            select surname, given_name, patronymic from person p
             where id in (select person_id from role_held where school_id = \(school) and role = \(Role.accountant.rawValue) and not ended)
-            order by surname, id
+            order by \(SQL.nameOrder(of: "p")), id
             """
         ) { try $0.optionalName()?.full ?? "" }
     }
