@@ -241,7 +241,7 @@ let executables: [Target] = [
             "Purchases/Charging/charge_counted", "Purchases/Charging/charge_still_counted",
             "Purchases/Charging/decide_charge", "Purchases/Charging/decide_charges", "Purchases/Charging/keep_charge_ended",
             "Purchases/Charging/post_charge", "Purchases/Charging/withdraw_charges", "Purchases/Charging/budget_parts",
-            "Purchases/Charging/fill_paying_budget", "PupilAccounts/Categories/dated_rates",
+            "Purchases/Charging/fill_paying_budget", "PupilAccounts/Categories/dated_rates", "PupilAccounts/Categories/terms_on",
             "Purchases/Charging/meal_line", "Purchases/Charging/note_meal_transfer", "Purchases/Charging/open_month",
             "CashOffice/Desk/keep_desk_day_closed", "CashOffice/Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
             "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended", "PupilAccounts/Moves/note_crossing",

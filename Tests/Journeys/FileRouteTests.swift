@@ -25,6 +25,7 @@ import Testing
         "/ledger/", "-example", "/plan.xlsx", "/gift", "/kitchen/day.pdf", "/till/goods.",
         // These hold counts by school or by grade.
         "/municipalities/{municipality}/today.xlsx", "/municipalities/{municipality}/coverage.", "/schools/{school}/coverage.",
+        "/caterers/{caterer}/portions.xlsx",
         // These hold a department's rates and dates, and the schools that follow them.
         "/municipalities/{municipality}/categories.xlsx", "/municipalities/{municipality}/terms.xlsx",
     ]

@@ -105,7 +105,9 @@ struct FormedSchool: Sendable {
             about: about,
             isPreview: false, done: RowsDone())
         return FormedList(name, door.kind, state: state) { file, tx in
-            try door.take(Table(file, as: [door.kind]), context, tx, Outbox(service: "test")).bad.map { "\($0.line): \($0.why)" }
+            let outcome = try door.take(Table(file, as: [door.kind]), context, tx, Outbox(service: "test"))
+            let skipped = (outcome.remarks ?? []).map { "\($0)" }.filter { $0.hasPrefix("Rows without") }
+            return outcome.bad.map { "\($0.line): \($0.why)" } + skipped
         }
     }
 

@@ -81,7 +81,7 @@ extension StrangerTests {
                 if ["{child}", "{person}", "{role}"].contains(where: route.path.contains) {
                     expectEqual(own.status, .notFound, "\(said), by its own register: \(own.status)")
                 }
-                guard route.path.contains("{school}") else { continue }
+                guard parameter != "school", route.path.contains("{school}") else { continue }
                 let unknown: Seen = try await knock(at: world.otherMunicipality, school: .v7())
                 expectEqual(own, unknown, "\(said) learns that a school of another town exists")
             }

@@ -260,7 +260,7 @@ private let beforeRegister = LedgerService.migrations.map { series in
         guard series.name == "ledger" else { return series }
         return Migrations(
             series.name, files: series.files.filter { $0.number < 2301 }.map { ($0.name, $0.text) },
-            functions: series.functions.map { ($0.name, $0.text) })
+            functions: series.functions.filter { !$0.text.contains("paying_budget") }.map { ($0.name, $0.text) })
     }
 
     @Test("CE-2: entered certificates, caps, Regulations and chosen programmes are all there after the upgrade, and are published")

@@ -12,7 +12,8 @@ private let withLooseCounts: [Migrations] = CanteenService.migrations.map { seri
     guard series.name == "canteen" else { return series }
     return Migrations(
         series.name, files: series.files.filter { $0.number < 2300 }.map { ($0.name, $0.text) },
-        functions: series.functions.filter { $0.name != "record_protections" }.map { ($0.name, $0.text) })
+        functions: series.functions.filter { !["record_protections", "dated_rate", "entitled"].contains($0.name) }
+            .map { ($0.name, $0.text) })
 }
 
 @Suite("Counts of a drawer without a shift", .database(withLooseCounts), .newConnections) struct DrawerCountUpgradeTests {

@@ -76,7 +76,7 @@ import Testing
         try await expectEqual(debts(), [0, 8_000, -8_000])
         try await expectEqual(reported(Month(of: today)), [0, 8_000, isClosed ? -8_000 : 0])
         try await expectEqual(school.paid(by: books.masha), 3_000)
-        try await school.refund(charge)
+        try await school.refund(charge, lines: [0])
         try await expectEqual(debts(), [0, 0, -8_000])
         try await expect(books.firstDifference() == nil)
     }
@@ -89,7 +89,7 @@ import Testing
         try await hear([rate(from: today - 80, .federal)], version: 2)
         try await expectEqual(reported(books.october), [2_667, 2_666, 2_667])
         try await expectEqual(debts(), [8_000, 0, 0])
-        try await school.refund(charge)
+        try await school.refund(charge, lines: [0])
         try await expectEqual(reported(Month(of: today)), [-2_667, -2_666, -2_667])
     }
 
@@ -111,7 +111,7 @@ import Testing
         expectEqual(lines.flatMap(\.claims).count, isClosed ? 0 : 1)
         try await expectEqual(debts(), [8_000, 0, 0])
         try await expectEqual(school.paid(by: books.masha), 3_000)
-        try await school.refund(charge)
+        try await school.refund(charge, lines: [0])
         try await expectEqual(reported(month), [isClosed ? -8_000 : 0, 0, 0])
         try await expect(books.firstDifference() == nil)
     }

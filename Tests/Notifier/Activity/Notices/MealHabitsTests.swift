@@ -22,7 +22,7 @@ import Testing
             """
         }
         let right: String = """
-            {"categoryID": "\(UUID.v7().text)", "meals": ["lunch"], "rates": [{"from": "2020-01-01", "amount": 9000}],
+            {"categoryID": "\(UUID.v7().text)", "grade": 4, "meals": ["lunch"], "rates": [{"from": "2020-01-01", "amount": 9000}],
              "isByGrade": false, "isWithdrawn": false}
             """
         let json: String = """
