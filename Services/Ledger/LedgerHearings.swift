@@ -22,6 +22,7 @@ enum LedgerHearings {
         queue: "ledger.directory", afterBatch: { _ = try? await ReviewSubsidies.run($0, at: Date()) },
         DirectoryParts.hearing(
             queue: "ledger.directory", names: false,
+            schoolsChanged: { schools, tx, _ in try ActDecision.lapse(at: schools, in: tx) },
             placed: { placed, tx, _ in try WhenPlacesChange.follow(pupils: placed.pupils, at: Date(), in: tx) },
             daysChanged: { schools, tx, _ in
                 try ReviewSubsidies.request(for: schools, in: tx)

@@ -65,6 +65,8 @@ extension CatererDebtsPage {
         let balances: [UUID: SupplierBalances]
         let zones: [UUID: SchoolZone]
         let isAccountant: Bool
+        /// The names of the schools that have removed his admission. They are read only if no link counts.
+        let unadmitting: [String]
 
         init(of caterer: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             name = try Directory.school(caterer, in: tx)?.name ?? ""
@@ -73,6 +75,7 @@ extension CatererDebtsPage {
             balances = try SupplierBalances.stored(under: terms, in: tx)
             zones = try Directory.schools(terms.map(\.school), in: tx).reduce(into: [:]) { $0[$1.id] = $1.zone }
             isAccountant = try visit.isAccountant(ofCaterer: caterer, in: tx)
+            unadmitting = terms.isEmpty ? try SupplyTerms.all(ofCaterer: caterer, withLapsedLinks: true, in: tx).map(\.schoolName) : []
         }
     }
 
@@ -98,7 +101,12 @@ extension CatererDebtsPage {
         unfinished = isFinal ? nil : visit.tr("With months that are not closed: their acts may still change.")
         let isHolder: Bool = read.terms.contains { $0.hasSupplierAsHolder }
         balances = isHolder ? BalanceDebts(rows.compactMap { read.balances[$0.id] }, visit) : nil
-        nothing = .empty(visit.tr("No contract is linked to you"), visit.tr("A school's acts appear when its director links the contract."))
+        nothing =
+            read.unadmitting.isEmpty
+            ? .empty(visit.tr("No contract is linked to you"), visit.tr("A school's acts appear when its director links the contract."))
+            : .empty(
+                visit.tr("A school has removed your admission (%@)", read.unadmitting.joined(separator: ", ")),
+                visit.tr("Its acts appear again when its director restores the admission."))
     }
 }
 

@@ -89,7 +89,8 @@ extension Visit {
     func note(on shares: BudgetShares) -> String? {
         guard shares.isDivided else { return nil }
         let stated: String = shares.percentages.map(words(ofPercentages:)).sorted().joined(separator: "; ")
-        return tr("The shares follow the percentages of the rates: %@. Rows, acts and debts name the paying budget.", stated)
+        let rule: String = tr("The shares follow the percentages of the rates: %@. Rows, acts and debts name the paying budget.", stated)
+        return "\(rule) \(tr("Meals without percentages count whole for their paying budget."))"
     }
 
     /// Returns the label of a sum by budget, which is a share if percentages have divided any sum.

@@ -40,6 +40,22 @@ struct ActDecision: Sendable, Record {
             """, as: ActDecision.self)
     }
 
+    /// Deletes the decisions of open months whose disagreement has ended, so that a later admission is asked about again.
+    static func lapse(at schools: [UUID], in tx: borrowing Transaction) throws {
+        for school in try tx.rows("select distinct school_id from act_decision where school_id = any(\(schools))", as: UUID.self) {
+            let acts: [ActDisagreement] = try ActDisagreement.all(under: SupplyTerms(of: school, in: tx), in: tx)
+            for decision in try all(of: school, in: tx) where !acts.contains(where: decision.decides) {
+                try tx.execute(
+                    """
+                    delete from act_decision d
+                    where school_id = \(school) and month = \(decision.month.first) and contract_id = \(decision.contract)
+                        and caterer_id = \(decision.caterer)
+                        and not exists (select from closed_month c where c.school_id = d.school_id and c.month >= d.month)
+                    """)
+            }
+        }
+    }
+
     func decides(_ one: ActDisagreement) -> Bool { one.month == month && one.contract == contract && one.caterer == caterer }
 
     /// Returns the last day of its month whose meals she may have seen when she decided or paid.

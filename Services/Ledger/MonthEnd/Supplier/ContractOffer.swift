@@ -52,17 +52,21 @@ struct ContractOffer: Encodable, Sendable, Equatable {
     private init(for caterer: SchoolRecord, from first: Day, through last: Day?, under terms: SupplyTerms, _ visit: Visit) {
         let early: MealContract? = terms.contracts.first { $0.startsOn == first }
         let late: MealContract? = last.flatMap { last in terms.contracts.first { $0.startsOn == last + 1 && $0.caterer == caterer.id } }
+        let admitted: Day = terms.admissions.first { $0.catererID == caterer.id && $0.holds(on: first) }?.first ?? first
         if let wrong: MealContract = early ?? late {
             let name: String = visit.title(of: wrong)
             title =
-                early == nil
-                ? visit.tr("%@ is admitted from %@: check the first day of the contract %@", caterer.name, first.dotted, name)
+                early == nil || admitted != first
+                ? visit.tr("%@ is admitted from %@: check the first day of the contract %@", caterer.name, admitted.dotted, name)
                 : visit.tr(
                     "%@ is admitted from %@, when the contract %@ begins: correct its first day, or cancel it if it is a mistake",
                     caterer.name, first.dotted, name)
             address = Routes.address("/ledger/schools/{school}/supplier/details", terms.school, query: ["contract-id": wrong.id])
         } else {
-            title = visit.tr("%@ is admitted from %@: enter the contract", caterer.name, first.dotted)
+            title =
+                admitted == first
+                ? visit.tr("%@ is admitted from %@: enter the contract", caterer.name, first.dotted)
+                : visit.tr("%@ is admitted from %@: enter the contract from %@", caterer.name, admitted.dotted, first.dotted)
             address = Routes.address(
                 "/ledger/schools/{school}/supplier/contracts", terms.school, query: ["caterer-id": caterer.id, "starts": first])
         }

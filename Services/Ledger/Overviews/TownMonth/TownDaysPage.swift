@@ -82,7 +82,8 @@ struct TownDaysPage: Page {
             visit.words(ofMonths: figure.months), figure.grades.map { _ in figure.title ?? visit.tr("Schools' own categories") },
             figure.grades.map { visit.tr("grades %@", $0.text) }, figure.budget.map { TownMonth.title(of: $0, visit) },
             figure.part == .corrections ? visit.tr("Corrections of closed months") : nil,
-            figure.part == nil ? visit.tr("Total with corrections") : nil,
+            figure.share.map { visit.tr("Share: %@ budget", visit.words(ofBudget: $0)) },
+            figure.part == nil && figure.share == nil ? visit.tr("Total with corrections") : nil,
         ]
         return words.compactMap(\.self).joined(separator: " · ")
     }

@@ -11,7 +11,7 @@ extension TownMonth {
     static func asked(in visit: Visit, _ database: Database) async throws -> TownMonth {
         let id: UUID = try visit.uuid("municipality")
         let months: ClosedRange<Month> = TownFigure.months(askedIn: visit)
-        return try await database.read { try TownMonth(of: id, months: months, in: $0) }
+        return try await database.read { try TownMonth(of: id, months: months, today: visit.today, in: $0) }
     }
 
     /// Returns the sentences that name the schools which the sums lack, those whose month is open, and those whose recount waits.

@@ -71,7 +71,7 @@ extension Sequence<TownMonth.Line> {
 
 extension TownMonth {
     /// Reads all schools by the same number of statements, however many there are (CT-8).
-    init(of id: UUID, months: ClosedRange<Month>, in tx: borrowing Transaction) throws {
+    init(of id: UUID, months: ClosedRange<Month>, today: Day, in tx: borrowing Transaction) throws {
         let whole: TownFigure = TownFigure(town: id, months: months)
         try whole.allowTime(in: tx)
         let sums: [UUID?: [Sum]] = try Dictionary(grouping: Self.sums(of: whole, in: tx), by: \.school)
@@ -79,7 +79,7 @@ extension TownMonth {
             school.days(of: whole).contains { !school.isClosed(on: $0.lowerBound) }
         }
         let records: [SchoolRecord] = try Directory.schools(expected.map(\.id) + sums.keys.compactMap(\.self), in: tx)
-        let books: [UUID: Books] = try Self.books(of: records, in: whole, sums: sums, tx)
+        let books: [UUID: Books] = try Self.books(of: records, in: whole, sums: sums, today: today, tx)
         let shares: [UUID: BudgetShares] = try BudgetShares.bySchool(of: whole.entries, in: tx)
         self.id = id
         self.months = months
@@ -135,7 +135,7 @@ extension TownMonth {
 
     /// Reads the state of each school's books, for the months in which it is the municipality's or corrects the municipality's days.
     private static func books(
-        of schools: [SchoolRecord], in whole: TownFigure, sums: [UUID?: [Sum]], _ tx: borrowing Transaction
+        of schools: [SchoolRecord], in whole: TownFigure, sums: [UUID?: [Sum]], today: Day, _ tx: borrowing Transaction
     ) throws -> [UUID: Books] {
         let firsts: [Day] = schools.map { Month(of: $0.days(of: whole).first?.lowerBound ?? whole.days.lowerBound).first }
         let lasts: [Day] = schools.map { school in
@@ -145,8 +145,7 @@ extension TownMonth {
         let reports: [Day] = zip(schools, lasts).map { school, last in
             (sums[school.id] ?? []).map(\.lastReport).reduce(Month(of: last).first, max)
         }
-        let suppliers: [UUID] = schools.map { OrganisationAccount.supplier.id(of: $0.id) }
-        // Only an account's first day to recount is stored. If that precedes the school's stay, the account must have eaten during it.
+        // Only an account's first day to recount is stored, so the recount may touch every day from that one until today.
         let rows: [(UUID, Books)] = try tx.records(
             """
             with placed as materialized \(Directory.placements(inMunicipality: whole.town))
@@ -157,14 +156,11 @@ extension TownMonth {
                     as has_meals,
                 exists (
                     select from account_to_recount due join placed using (school_id)
-                    where school_id = s.id and due.first_day <= least(s.last_day, placed.until_on) and (
-                        due.first_day >= placed.from_on or exists (
-                            select from charge
-                            where account_id = due.account_id and payee_id = s.supplier_id and portions is not null
-                                and coalesce(meal_on, business_on) between placed.from_on and least(s.last_day, placed.until_on) offset 0))
+                    where school_id = s.id and due.first_day <= least(s.last_day, placed.until_on)
+                        and placed.from_on <= least(s.last_day, \(today)::date)
                     offset 0) as awaits_recount
-            from unnest(\(schools.map(\.id))::uuid[], \(suppliers)::uuid[], \(firsts)::date[], \(lasts)::date[], \(reports)::date[])
-                s (id, supplier_id, first_month, last_day, last_report)
+            from unnest(\(schools.map(\.id))::uuid[], \(firsts)::date[], \(lasts)::date[], \(reports)::date[])
+                s (id, first_month, last_day, last_report)
             """
         ) { try ($0["id"], Books(isClosed: $0["is_closed"], hasMeals: $0["has_meals"], awaitsRecount: $0["awaits_recount"])) }
         return Dictionary(uniqueKeysWithValues: rows)

@@ -155,7 +155,7 @@ struct SupplyTerms: Sendable {
     func warningAboutAdmission(_ visit: Visit) -> String? {
         guard unadmittedHolder(on: visit.today) != nil else { return nil }
         return visit.tr(
-            "%@ holds the parents' money, but has no admission and cannot credit payments. Load his bank statement yourself.",
+            "%@ holds the parents' money, but has no admission and cannot credit payments. Load his statement in the school's own form.",
             holder(on: visit.today).name)
     }
 

@@ -31,7 +31,10 @@ import Testing
                 schoolID: id, version: version, name: name, timeZone: "Europe/Moscow", modules: [], contacts: [],
                 isCaterer: id != school.school, admissions: id == school.school ? admissions : nil)
         }
-        try await school.database.transaction { try Directory.apply(places.map { Told($0) }, in: $0) }
+        try await school.database.transaction { tx in
+            try Directory.apply(places.map { Told($0) }, in: tx)
+            try ActDecision.lapse(at: places.map(\.schoolID), in: tx)
+        }
     }
 
     /// Enters the admissions, the signers and the first contract, and returns the accountant.
@@ -137,7 +140,7 @@ import Testing
             try await expectEqual(pay(accountant, month: "2026-11", number: 1), .unprocessableContent)
             try await expectEqual(decide(accountant, month: "2026-11"), .seeOther)
             let shown: String = try await accountant.get(page).body
-            for words in ["Ноябрь 2026", "Ваше решение", "Отменить решение", (school.today + 1).iso] {
+            for words in ["Ноябрь 2026", "Ваше решение", "Отменить решение", "с 15.10.2026: внесите договор с", (school.today + 1).iso] {
                 expect(shown.contains(words), "\(words)")
             }
             try await expectEqual([pay(accountant, month: "2026-11", number: 1), undo()], [.seeOther, .conflict])
@@ -147,6 +150,21 @@ import Testing
             expect(refused.body.contains("по которому уже оплачено"))
             try await expectEqual(terms().contracts.count, 1)
             try await expectEqual(enter(["check-paid": "yes", "move-paid": "yes"]).status, .seeOther)
+        }
+    }
+
+    @Test("CT-6: a decision lapses with the admission that it was about, unless its month is closed") func lapsed() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let accountant: Browser = try await open(cabinet, change)
+            try await feed(on: [first + 20, school.today])
+            try await expectEqual([decide(accountant), close(accountant)], [.seeOther, .seeOther])
+            try await expectEqual(decide(accountant, month: "2026-11"), .seeOther)
+            try await admit(change, version: 3)
+            try await expectEqual(pay(accountant, month: "2026-11", number: 1), .seeOther)
+            try await admit([CatererAdmission(catererID: former, first: first - 30)], version: 4)
+            try await admit(change, version: 5)
+            try await expectEqual(pay(accountant, month: "2026-11", number: 2), .unprocessableContent)
+            try await expectEqual(pay(accountant, month: "2026-10", number: 2), .seeOther)
         }
     }
 
@@ -206,6 +224,7 @@ import Testing
             for page in ["/ledger/desk", "\(path)/holders", "\(path)/supplier"] {
                 try await expect(accountant.get(page).body.contains("допуска у него нет"), "\(page)")
             }
+            try await expect(office.get("\(own)/acts").body.contains("Школа удалила ваш допуск"))
             let statements: String = try await office.get("/ledger/caterer/statements").body
             expect(statements.contains("Школа удалила ваш допуск") && !statements.contains("Ни одна школа не указала"))
             try await expectEqual(accountant.post("\(path)/supplier/details", SupplierPaymentTests.supplier).status, .seeOther)

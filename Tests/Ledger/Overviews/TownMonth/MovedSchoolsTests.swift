@@ -65,7 +65,9 @@ import Testing
             for months in [october...october, october.next...october.next, october...october.next.next] {
                 let counted: [Meal] = meals.filter { $0.town == town && months.contains($0.bookedIn) }
                 let own: [Meal] = counted.filter { $0.bookedIn.contains($0.day) }
-                let report: TownMonth = try await books.database.read { try TownMonth(of: town, months: months, in: $0) }
+                let report: TownMonth = try await books.database.read {
+                    try TownMonth(of: town, months: months, today: books.today, in: $0)
+                }
                 expectEqual(report.shares[.municipal], counted.map(\.amount).total)
                 expectEqual(report.lines.amount, counted.map(\.amount).total)
                 expectEqual(report.own?.children ?? 0, Set(own.map(\.child)).count)

@@ -49,7 +49,7 @@ import Testing
     }
 
     private func read(_ month: Month) async throws -> TownMonth {
-        try await school.database.read { try TownMonth(of: town, months: month...month, in: $0) }
+        try await school.database.read { try TownMonth(of: town, months: month...month, today: school.today, in: $0) }
     }
 
     @Test("CT-3: the month adds up the schools' reports, keeps a closed one as stored, and names open and unknown ones")
@@ -180,7 +180,7 @@ import Testing
             try await expect(cabinet.reader(officer).get(address + "?month=\(Month(of: day).iso)").body.contains("не учтён: Гимназия."))
             let page: String = try await cabinet.accountant().get(RecountPage.address(school.school, Month(of: day))).body
             expect(page.contains("норма — 70,50") && page.contains("оплачено до 84,05"))
-            for (version, first, isAwaited) in [(10, day + 1, false), (11, day, true)] as [(Int64, Day, Bool)] {
+            for (version, first, isAwaited) in [(10, day + 2, false), (11, day + 1, true), (12, day, true)] as [(Int64, Day, Bool)] {
                 let joined: SchoolChanged = SchoolChanged(
                     schoolID: school.school, version: version, name: "Гимназия", timeZone: "Europe/Moscow", modules: [], contacts: [],
                     municipalityID: town, placements: [SchoolPlacement(municipalityID: town, first: first)])
