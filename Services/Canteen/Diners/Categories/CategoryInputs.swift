@@ -108,7 +108,10 @@ extension BudgetPercentages {
 
 extension MealTerms {
     /// Returns a one-line description: «1–4 классы · всем ученикам · завтрак · федеральный бюджет».
-    func summary(of kind: MealCategoryKind?, _ visit: Visit) -> String {
+    func summary(of kind: MealCategoryKind?, _ visit: Visit) -> String { phrases(of: kind, visit).joined(separator: " · ") }
+
+    /// Returns one phrase for each of the terms.
+    func phrases(of kind: MealCategoryKind?, _ visit: Visit) -> [String] {
         let who: String = grades.count == 1 ? visit.tr("grade %@", gradeFrom) : visit.tr("grades %@–%@", gradeFrom, gradeTo)
         let what: String = mealKinds.map { visit.tr($0.title).lowercased() }.joined(separator: ", ")
         let shares: String? = percentages.map { stated in
@@ -117,7 +120,6 @@ extension MealTerms {
             return visit.tr("shares in reports: %@", named.joined(separator: ", "))
         }
         return [who, kind?.phrase.text(for: visit) ?? "", what, budget.phrase.text(for: visit), shares ?? ""].filter { !$0.isEmpty }
-            .joined(separator: " · ")
     }
 }
 

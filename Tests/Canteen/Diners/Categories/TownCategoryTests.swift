@@ -217,6 +217,9 @@ import Testing
             _ = try await officer.post(address, sent.merging(["budget": "regional", "terms-from": (today + 5).iso]) { $1 })
             try await confirm(address, sent.merging(["budget": "federal", "terms-from": (today - 2).iso]) { $1 }, by: officer)
             try await expectEqual(covers(on: days), ["lunch municipal", "lunch federal", "lunch regional"])
+            let oneDay: [String: String] = sent.merging(["budget": "regional", "terms-from": (today - 3).iso]) { $1 }
+            let question: String = try await officer.post(address, oneDay).body
+            expect(question.contains(/<p>\d[^<]+ будет: региональный бюджет\. Было: муниципальный бюджет\.<\/p>/))
             sent.merge(["budget": "federal", "shown-terms": "1-11 lunch federal none"]) { $1 }
             let late: [String: String] = ["meal": "breakfast", "terms-from": (today + 5).iso, "last-day": (today + 4).iso]
             for edit in [["terms-from": (today - 9).iso], ["terms-from": (today - 9).iso, "confirmed-terms": town.text], late] {
