@@ -2894,9 +2894,6 @@ create function check_transfers() returns trigger;
 -- came without terms.
 create function dated_rates(category meal_category) returns jsonb;
 
--- The terms of a day among such rates; null before the first rate.
-create function terms_on(rates jsonb, day date) returns jsonb;
-
 -- ---- Purchases/Charging/decide_charges.sql ----------------------------------------------------------------------------------------------
 
 create function decide_charges(ids uuid[], sales uuid[], attempts integer[], persons uuid[], amounts bigint[], purchases text[], whats
@@ -3118,6 +3115,11 @@ create function record_partner_protection() returns trigger;
 
 -- The books are only ever added to: what stands in them is corrected by another movement.
 create function refuse_change() returns trigger;
+
+-- ---- PupilAccounts/Categories/terms_on.sql ----------------------------------------------------------------------------------------------
+
+-- The terms of a day among a category's rates; null before the first rate.
+create function terms_on(rates jsonb, day date) returns jsonb;
 
 -- ---- Purchases/Charging/withdraw_charges.sql --------------------------------------------------------------------------------------------
 
