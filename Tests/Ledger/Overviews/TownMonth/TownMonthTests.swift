@@ -180,6 +180,7 @@ import Testing
             try await expect(cabinet.reader(officer).get(address + "?month=\(Month(of: day).iso)").body.contains("не учтён: Гимназия."))
             let page: String = try await cabinet.accountant().get(RecountPage.address(school.school, Month(of: day))).body
             expect(page.contains("норма — 70,50") && page.contains("оплачено до 84,05"))
+            try await meals.eat(school.masha, on: school.today)
             for (version, first, isAwaited) in [(10, day + 2, false), (11, day + 1, true), (12, day, true)] as [(Int64, Day, Bool)] {
                 let joined: SchoolChanged = SchoolChanged(
                     schoolID: school.school, version: version, name: "Гимназия", timeZone: "Europe/Moscow", modules: [], contacts: [],
